@@ -1,9 +1,9 @@
 package io.tidemark.tools.certs;
 
 import static java.nio.file.StandardOpenOption.CREATE_NEW;
-import static java.nio.file.StandardOpenOption.READ;
 import static java.nio.file.StandardOpenOption.WRITE;
 
+import io.tidemark.replica.disk.DurableFiles;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -15,7 +15,6 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.FileAttribute;
 import java.nio.file.attribute.PosixFilePermission;
 import java.nio.file.attribute.PosixFilePermissions;
-import java.util.Objects;
 import java.util.Set;
 
 /** Writes files durably. Permissions are set at creation, so a secret is never exposed. */
@@ -48,14 +47,14 @@ final class CertificateFiles {
   /** Renames a file or a folder durably. */
   static void move(Path from, Path to) throws IOException {
     Files.move(from, to, StandardCopyOption.ATOMIC_MOVE);
-    syncParent(to);
+    DurableFiles.fsyncParent(to);
   }
 
   /** Creates an owner-only directory and its parents, unless it exists. */
   static void makeFolder(Path folder) throws IOException {
     if (!Files.isDirectory(folder)) {
       Files.createDirectories(folder, attributes(FOLDER));
-      syncParent(folder);
+      DurableFiles.fsyncParent(folder);
     }
   }
 
@@ -68,15 +67,7 @@ final class CertificateFiles {
       }
       channel.force(true);
     }
-    syncParent(file);
-  }
-
-  /** Fsyncs the parent directory to make the entry durable. */
-  private static void syncParent(Path entry) throws IOException {
-    Path folder = Objects.requireNonNull(entry.toAbsolutePath().getParent(), "a root has no name");
-    try (FileChannel channel = FileChannel.open(folder, READ)) {
-      channel.force(true);
-    }
+    DurableFiles.fsyncParent(file);
   }
 
   private static FileAttribute<?>[] attributes(String permissions) {

@@ -1,12 +1,11 @@
 package io.tidemark.tools.demo;
 
 import io.tidemark.files.PrivateFiles;
+import io.tidemark.replica.disk.DurableFiles;
 import java.io.IOException;
-import java.nio.file.FileVisitResult;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.SimpleFileVisitor;
-import java.nio.file.attribute.BasicFileAttributes;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,23 +26,12 @@ public record DemoDirectory(Path path, boolean temporary) implements AutoCloseab
 
   @Override
   public void close() throws IOException {
-    if (temporary && Files.exists(path)) {
-      Files.walkFileTree(path, new Removal());
-    }
-  }
-
-  private static final class Removal extends SimpleFileVisitor<Path> {
-    @Override
-    public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) throws IOException {
-      Files.deleteIfExists(file);
-      return FileVisitResult.CONTINUE;
-    }
-
-    @Override
-    public FileVisitResult postVisitDirectory(Path directory, @Nullable IOException thrown)
-        throws IOException {
-      Files.deleteIfExists(directory);
-      return FileVisitResult.CONTINUE;
+    if (temporary) {
+      try {
+        DurableFiles.deleteTree(path);
+      } catch (UncheckedIOException e) {
+        throw e.getCause();
+      }
     }
   }
 }

@@ -1,11 +1,11 @@
 package io.tidemark.tools.encryption;
 
 import static java.nio.file.StandardOpenOption.CREATE_NEW;
-import static java.nio.file.StandardOpenOption.READ;
 import static java.nio.file.StandardOpenOption.WRITE;
 
 import io.tidemark.crypto.MasterKey;
 import io.tidemark.files.PrivateFiles;
+import io.tidemark.replica.disk.DurableFiles;
 import io.tidemark.server.command.ExitCode;
 import io.tidemark.tools.client.Failure;
 import io.tidemark.tools.output.CommandOutput;
@@ -75,8 +75,6 @@ final class EncryptionKeygenCommand implements Callable<Integer> {
           .write((key.reveal() + "\n").getBytes(StandardCharsets.US_ASCII));
       channel.force(true);
     }
-    try (FileChannel directory = FileChannel.open(file.resolveSibling("."), READ)) {
-      directory.force(true);
-    }
+    DurableFiles.fsyncParent(file);
   }
 }

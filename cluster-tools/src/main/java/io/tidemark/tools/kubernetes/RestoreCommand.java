@@ -3,6 +3,7 @@ package io.tidemark.tools.kubernetes;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.tidemark.http.json.ApiJson;
 import io.tidemark.node.config.ApiKeyFile;
+import io.tidemark.replica.disk.DurableFiles;
 import io.tidemark.tools.archive.ArchiveCommand;
 import io.tidemark.tools.snapshot.SnapshotCommand;
 import java.io.IOException;
@@ -14,7 +15,6 @@ import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
@@ -144,17 +144,17 @@ final class RestoreCommand extends PodCommand {
       }
       record.with(ClusterRecord.RESTORE_BEGUN, true).save();
     }
-    deleteTree(staging());
+    DurableFiles.deleteUnsharedTree(staging());
     if (Files.exists(dataDir)) {
       Files.move(dataDir, staging(), StandardCopyOption.ATOMIC_MOVE);
-      deleteTree(staging());
+      DurableFiles.deleteUnsharedTree(staging());
     }
     return ClusterRecord.read(release);
   }
 
   private void writeFromArchive(ClusterRecord record) throws IOException, InterruptedException {
     Path work = workDir.resolve("archive-restore");
-    deleteTree(work);
+    DurableFiles.deleteUnsharedTree(work);
     String backup = Files.createDirectory(work).resolve("tidemark.snapshot").toString();
     List<String> words =
         new ArrayList<>(List.of("restore", archive, "--output=json", "--to=" + backup));
@@ -177,7 +177,7 @@ final class RestoreCommand extends PodCommand {
       }
       write(record, Stream.concat(Stream.of(backup), arguments.stream()).toList());
     } finally {
-      deleteTree(work);
+      DurableFiles.deleteUnsharedTree(work);
     }
   }
 
@@ -193,10 +193,7 @@ final class RestoreCommand extends PodCommand {
     words.addAll(backupAndOptions);
     String report = capture(new SnapshotCommand(), words);
     Files.move(staging(), dataDir, StandardCopyOption.ATOMIC_MOVE);
-    try (FileChannel volume =
-        FileChannel.open(dataDir.resolveSibling("."), StandardOpenOption.READ)) {
-      volume.force(true);
-    }
+    DurableFiles.fsyncParent(dataDir);
     record.restoredAs(ApiJson.MAPPER.readTree(report).path("cluster_id").asText()).save();
     print(report);
   }
@@ -204,15 +201,5 @@ final class RestoreCommand extends PodCommand {
   /** The voter must never find half a restore. */
   private Path staging() {
     return dataDir.resolveSibling("restoring");
-  }
-
-  private static void deleteTree(Path directory) throws IOException {
-    if (Files.exists(directory)) {
-      try (Stream<Path> files = Files.walk(directory)) {
-        for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
-          Files.delete(file);
-        }
-      }
-    }
   }
 }

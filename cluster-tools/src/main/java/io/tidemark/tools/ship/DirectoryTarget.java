@@ -1,6 +1,7 @@
 package io.tidemark.tools.ship;
 
 import io.tidemark.files.PrivateFiles;
+import io.tidemark.replica.disk.DurableFiles;
 import io.tidemark.tools.event.EventFile;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -87,9 +88,7 @@ final class DirectoryTarget implements Target {
     Path part = PrivateFiles.recreate(directory.resolve(name + PART));
     append(part, line + "\n");
     Files.move(part, directory.resolve(name), StandardCopyOption.ATOMIC_MOVE);
-    try (FileChannel channel = FileChannel.open(directory, StandardOpenOption.READ)) {
-      channel.force(true);
-    }
+    DurableFiles.fsyncDirectory(directory);
   }
 
   /** Days before the oldest file may have been archived. */
@@ -188,9 +187,7 @@ final class DirectoryTarget implements Target {
     } catch (UncheckedIOException e) {
       throw e.getCause();
     }
-    try (FileChannel channel = FileChannel.open(part, StandardOpenOption.WRITE)) {
-      channel.force(true);
-    }
+    DurableFiles.fsync(part);
     Files.move(part, compressed, StandardCopyOption.ATOMIC_MOVE);
     Files.delete(file);
   }

@@ -1,6 +1,7 @@
 package io.tidemark.tools.snapshot;
 
 import io.tidemark.files.PrivateFiles;
+import io.tidemark.replica.disk.DurableFiles;
 import io.tidemark.server.command.ExitCode;
 import io.tidemark.snapshot.Progress;
 import io.tidemark.snapshot.encrypted.BackupKey;
@@ -15,12 +16,10 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.net.HttpURLConnection;
-import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -102,17 +101,10 @@ final class SnapshotDownload {
 
   /** Fsyncs a verified file and renames it to its final name. */
   static void publish(Path temporary, Path file) throws IOException {
-    try (FileChannel channel = FileChannel.open(temporary, StandardOpenOption.WRITE)) {
-      channel.force(true);
-    }
+    DurableFiles.fsync(temporary);
     Path target = file.toAbsolutePath();
     Files.move(temporary, target, StandardCopyOption.ATOMIC_MOVE);
-    Path directory = target.getParent();
-    if (directory != null) {
-      try (FileChannel channel = FileChannel.open(directory, StandardOpenOption.READ)) {
-        channel.force(true);
-      }
-    }
+    DurableFiles.fsyncParent(target);
   }
 
   private Result receive(Endpoint endpoint, HttpURLConnection connection, Path file)

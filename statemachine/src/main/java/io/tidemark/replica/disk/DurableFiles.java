@@ -18,7 +18,8 @@ import java.util.stream.Stream;
 
 /**
  * File operations that survive a power failure once the method has returned. A rename is only
- * durable after its directory is fsynced.
+ * durable after its directory is fsynced. Deletions are not fsynced, and never follow symbolic
+ * links.
  */
 public final class DurableFiles {
 
@@ -53,14 +54,14 @@ public final class DurableFiles {
   }
 
   /** Fsyncs a file. */
-  static void fsync(Path file) throws IOException {
+  public static void fsync(Path file) throws IOException {
     try (FileChannel channel = FileChannel.open(file, WRITE)) {
       channel.force(true);
     }
   }
 
   /** Fsyncs the file's directory, which makes its creation or deletion durable. */
-  static void fsyncParent(Path file) throws IOException {
+  public static void fsyncParent(Path file) throws IOException {
     fsyncDirectory(parentOf(file));
   }
 
@@ -94,12 +95,31 @@ public final class DurableFiles {
     if (!Files.exists(root)) {
       return;
     }
-    List<Path> childrenFirst;
-    try (Stream<Path> entries = Files.walk(root)) {
-      childrenFirst = entries.sorted(Comparator.reverseOrder()).toList();
-    }
-    for (Path path : childrenFirst) {
+    for (Path path : childrenFirst(root)) {
       Files.deleteIfExists(path);
+    }
+  }
+
+  /** Like {@link #deleteTree}, but fails if something else deletes an entry in the meantime. */
+  public static void deleteUnsharedTree(Path root) throws IOException {
+    if (Files.exists(root)) {
+      deleteContents(root);
+      Files.delete(root);
+    }
+  }
+
+  /** Empties a directory; fails if it is missing, or if an entry disappears in the meantime. */
+  public static void deleteContents(Path directory) throws IOException {
+    for (Path path : childrenFirst(directory)) {
+      if (!path.equals(directory)) {
+        Files.delete(path);
+      }
+    }
+  }
+
+  private static List<Path> childrenFirst(Path root) throws IOException {
+    try (Stream<Path> entries = Files.walk(root)) {
+      return entries.sorted(Comparator.reverseOrder()).toList();
     }
   }
 

@@ -1,20 +1,17 @@
 package io.tidemark.node.cluster.start;
 
-import io.tidemark.node.config.identity.DurableFile;
 import io.tidemark.replica.disk.DamagedLogException;
+import io.tidemark.replica.disk.DurableFiles;
 import io.tidemark.replica.disk.StoredLog;
 import io.tidemark.replica.disk.StoredTerm;
 import io.tidemark.snapshot.Manifest;
 import java.io.IOException;
-import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.util.Comparator;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.apache.ratis.conf.RaftProperties;
 import org.apache.ratis.server.storage.RaftStorage.StartupOption;
 import org.apache.ratis.server.storage.StorageImplUtils;
@@ -49,15 +46,13 @@ public final class RaftStorageFiles {
    * @param properties name the storage directory
    */
   void format(RaftProperties properties) throws IOException {
-    deleteTree(raft);
+    DurableFiles.deleteUnsharedTree(raft);
     Files.createDirectories(raft);
     StorageImplUtils.initRaftStorage(clusterId, StartupOption.FORMAT, properties).close();
     // Ratis fsyncs the file, but not the directories.
-    try (FileChannel meta = FileChannel.open(meta(), StandardOpenOption.WRITE)) {
-      meta.force(true);
-    }
+    DurableFiles.fsync(meta());
     for (Path directory : List.of(current(), raft.resolve(clusterId), raft)) {
-      DurableFile.fsyncDirectory(directory);
+      DurableFiles.fsyncDirectory(directory);
     }
   }
 
@@ -69,9 +64,9 @@ public final class RaftStorageFiles {
    * @param properties name the storage directory
    */
   public void startOver(RaftProperties properties) throws IOException {
-    for (Path child : list(replica)) {
+    for (Path child : DurableFiles.list(replica)) {
       if (!child.endsWith(Manifest.DIRECTORY)) {
-        deleteTree(child);
+        DurableFiles.deleteUnsharedTree(child);
       }
     }
     format(properties);
@@ -110,7 +105,7 @@ public final class RaftStorageFiles {
   }
 
   @Nullable Path newestSnapshot() throws IOException {
-    return list(replica.resolve("snapshots")).stream()
+    return DurableFiles.list(replica.resolve("snapshots")).stream()
         .filter(file -> indexOf(file) >= 0)
         .max(Comparator.comparingLong(RaftStorageFiles::indexOf))
         .orElse(null);
@@ -129,27 +124,5 @@ public final class RaftStorageFiles {
 
   private Path meta() {
     return current().resolve("raft-meta");
-  }
-
-  private static List<Path> list(Path directory) throws IOException {
-    if (!Files.isDirectory(directory)) {
-      return List.of();
-    }
-    try (Stream<Path> files = Files.list(directory)) {
-      return files.sorted().toList();
-    }
-  }
-
-  private static void deleteTree(Path root) throws IOException {
-    if (!Files.exists(root)) {
-      return;
-    }
-    List<Path> childrenFirst;
-    try (Stream<Path> paths = Files.walk(root)) {
-      childrenFirst = paths.sorted(Comparator.reverseOrder()).toList();
-    }
-    for (Path path : childrenFirst) {
-      Files.delete(path);
-    }
   }
 }

@@ -158,7 +158,7 @@ public final class DataDirectory implements AutoCloseable {
     claim();
     deleteSetAside();
     PrivateFiles.createDirectory(root.resolve(SETTING_ASIDE));
-    DurableFile.fsyncDirectory(root);
+    DurableFiles.fsyncDirectory(root);
     finishSettingAside(root);
     identity = null;
     return root.resolve(SET_ASIDE);
@@ -188,7 +188,7 @@ public final class DataDirectory implements AutoCloseable {
   /** Deletes {@link #otherCluster}, if it exists; durable when the method returns. */
   public synchronized void forgetOtherCluster() throws IOException {
     if (Files.deleteIfExists(otherCluster())) {
-      DurableFile.fsyncDirectory(root);
+      DurableFiles.fsyncDirectory(root);
     }
   }
 
@@ -208,12 +208,12 @@ public final class DataDirectory implements AutoCloseable {
     for (String name : List.of(RAFT, REPLICA, PEER_PROGRESS, ADDRESSES, IdentityFile.NAME)) {
       if (Files.exists(root.resolve(name))) {
         Files.move(root.resolve(name), target.resolve(name), StandardCopyOption.ATOMIC_MOVE);
-        DurableFile.fsyncDirectory(target);
-        DurableFile.fsyncDirectory(root);
+        DurableFiles.fsyncDirectory(target);
+        DurableFiles.fsyncDirectory(root);
       }
     }
     Files.move(target, root.resolve(SET_ASIDE), StandardCopyOption.ATOMIC_MOVE);
-    DurableFile.fsyncDirectory(root);
+    DurableFiles.fsyncDirectory(root);
   }
 
   /** Releases the lock. */

@@ -1,11 +1,11 @@
 package io.tidemark.node.config.identity;
 
 import static java.nio.file.StandardOpenOption.CREATE;
-import static java.nio.file.StandardOpenOption.READ;
 import static java.nio.file.StandardOpenOption.TRUNCATE_EXISTING;
 import static java.nio.file.StandardOpenOption.WRITE;
 
 import io.tidemark.files.PrivateFiles;
+import io.tidemark.replica.disk.DurableFiles;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -82,14 +82,7 @@ public final class DurableFile {
     Files.move(temporary, path, StandardCopyOption.ATOMIC_MOVE);
     Path directory = path.getParent();
     if (directory != null) {
-      fsyncDirectory(directory);
-    }
-  }
-
-  /** Fsyncs a directory, which makes a rename in it durable. */
-  public static void fsyncDirectory(Path directory) throws IOException {
-    try (FileChannel channel = FileChannel.open(directory, READ)) {
-      channel.force(true);
+      DurableFiles.fsyncDirectory(directory);
     }
   }
 

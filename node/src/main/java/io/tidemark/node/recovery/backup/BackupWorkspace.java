@@ -1,14 +1,13 @@
 package io.tidemark.node.recovery.backup;
 
 import io.tidemark.files.PrivateFiles;
+import io.tidemark.replica.disk.DurableFiles;
 import io.tidemark.snapshot.LogicalBackup;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Comparator;
 import java.util.function.LongUnaryOperator;
-import java.util.stream.Stream;
 
 /** Opens backups, and accounts for the disk space of their temporary files. Thread-safe. */
 public final class BackupWorkspace {
@@ -93,11 +92,7 @@ public final class BackupWorkspace {
       return;
     }
     PrivateFiles.createDirectory(work);
-    try (Stream<Path> left = Files.walk(work)) {
-      for (Path file : left.skip(1).sorted(Comparator.reverseOrder()).toList()) {
-        Files.delete(file);
-      }
-    }
+    DurableFiles.deleteContents(work);
     cleared = true;
   }
 }

@@ -6,6 +6,7 @@ import static java.nio.file.StandardOpenOption.WRITE;
 import static java.util.Objects.requireNonNull;
 
 import io.tidemark.files.PrivateFiles;
+import io.tidemark.replica.disk.DurableFiles;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -114,9 +115,7 @@ public final class DirectoryStore implements ObjectStore {
   }
 
   private boolean publish(Path staged, String key) throws IOException {
-    try (FileChannel channel = FileChannel.open(staged, WRITE)) {
-      channel.force(true);
-    }
+    DurableFiles.fsync(staged);
     Path file = root.resolve(key);
     Path folder = requireNonNull(file.getParent());
     createDirectory(folder);
