@@ -1,7 +1,6 @@
 package io.tidemark.tools.access;
 
-import java.net.URLEncoder;
-import java.nio.charset.StandardCharsets;
+import io.tidemark.tools.client.UrlEncoding;
 
 /** The HTTP path of an API key. */
 final class ApiKeyPath {
@@ -10,6 +9,6 @@ final class ApiKeyPath {
 
   /** Returns a key's path. The id is escaped here and validated by the server. */
   static String of(String id) {
-    return "/v1/keys/" + URLEncoder.encode(id, StandardCharsets.UTF_8).replace("+", "%20");
+    return "/v1/keys/" + UrlEncoding.pathSegment(id);
   }
 }

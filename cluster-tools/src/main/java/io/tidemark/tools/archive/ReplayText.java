@@ -1,7 +1,7 @@
 package io.tidemark.tools.archive;
 
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.tidemark.http.json.ApiJson;
 import io.tidemark.node.recovery.archive.restore.ReplayReport;
 import io.tidemark.node.recovery.archive.restore.ReplayReport.Exactness;
 import io.tidemark.tools.output.Columns;
@@ -61,7 +61,7 @@ record ReplayText(
   }
 
   String json() {
-    ObjectNode json = new JsonMapper().createObjectNode();
+    ObjectNode json = ApiJson.MAPPER.createObjectNode();
     json.put("cluster_id", report.cluster().clusterId());
     json.put("epoch", report.cluster().epoch());
     json.put("mode", report.mode().word());

@@ -1,7 +1,7 @@
 package io.tidemark.tools.bench;
 
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.tidemark.http.json.ApiJson;
 import io.tidemark.tools.output.Columns;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
@@ -75,7 +75,7 @@ record BenchResult(
   }
 
   String json() {
-    ObjectNode json = new JsonMapper().createObjectNode();
+    ObjectNode json = ApiJson.MAPPER.createObjectNode();
     json.put("mode", plan.isOpen() ? "open" : "closed");
     json.put("connections", plan.connections());
     json.put("rate", plan.isOpen() ? rounded(plan.rate(), 1) : null);

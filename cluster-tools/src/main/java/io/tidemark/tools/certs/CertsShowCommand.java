@@ -1,7 +1,7 @@
 package io.tidemark.tools.certs;
 
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
+import io.tidemark.http.json.ApiJson;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -55,7 +55,7 @@ final class CertsShowCommand extends FolderCommand {
   }
 
   private static String json(List<CertificateFolder.Found> all) {
-    ArrayNode array = new JsonMapper().createArrayNode();
+    ArrayNode array = ApiJson.MAPPER.createArrayNode();
     for (CertificateFolder.Found one : all) {
       array
           .addObject()

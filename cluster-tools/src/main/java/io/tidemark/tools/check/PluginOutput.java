@@ -1,10 +1,10 @@
 package io.tidemark.tools.check;
 
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.tidemark.http.check.CheckResult;
 import io.tidemark.http.check.CheckResult.Measure;
 import io.tidemark.http.check.Tenths;
+import io.tidemark.http.json.ApiJson;
 import io.tidemark.tools.client.ClientOptions;
 import io.tidemark.tools.output.CommandOutput;
 import java.util.Locale;
@@ -39,7 +39,7 @@ final class PluginOutput {
   }
 
   private static String json(CheckResult result) {
-    ObjectNode json = new JsonMapper().createObjectNode();
+    ObjectNode json = ApiJson.MAPPER.createObjectNode();
     json.put("check", result.check());
     json.put("level", result.level().name().toLowerCase(Locale.ROOT));
     json.put("summary", result.summary());

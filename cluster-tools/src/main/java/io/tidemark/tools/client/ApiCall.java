@@ -4,7 +4,6 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.tidemark.http.json.ApiJson;
-import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.TreeMap;
@@ -90,7 +89,7 @@ public record ApiCall(
 
   /** Returns a copy that addresses the given tenant. */
   ApiCall forTenant(String tenant) {
-    String parameter = "tenant=" + URLEncoder.encode(tenant, StandardCharsets.UTF_8);
+    String parameter = "tenant=" + UrlEncoding.queryValue(tenant);
     return new ApiCall(
         method,
         path + (path.contains("?") ? "&" : "?") + parameter,

@@ -23,29 +23,33 @@ public final class MemberCalls {
 
   /** Makes a listener a voter. */
   public static ApiCall promote(String name, long expectedIndex) {
-    return withoutFields(PATH + "/" + name + "/promote" + at(expectedIndex));
+    return withoutFields(path(name) + "/promote" + at(expectedIndex));
   }
 
   /** Replaces a voter with a new node, or with a listener if {@code address} is null. */
   public static ApiCall replace(
       String name, String by, @Nullable String address, long expectedIndex) {
-    String path = PATH + "/" + name + "/replace" + at(expectedIndex);
+    String path = path(name) + "/replace" + at(expectedIndex);
     return ApiCall.idempotent("POST", path, new ReplaceRequest(by, address));
   }
 
   /** Removes a member. */
   public static ApiCall remove(String name, long expectedIndex) {
-    return ApiCall.idempotent("DELETE", PATH + "/" + name + at(expectedIndex), null);
+    return ApiCall.idempotent("DELETE", path(name) + at(expectedIndex), null);
   }
 
   /** Takes a member out of service. */
   public static ApiCall drain(String name) {
-    return withoutFields(PATH + "/" + name + "/drain");
+    return withoutFields(path(name) + "/drain");
   }
 
   /** Puts a drained member back in service. */
   public static ApiCall undrain(String name) {
-    return withoutFields(PATH + "/" + name + "/undrain");
+    return withoutFields(path(name) + "/undrain");
+  }
+
+  private static String path(String name) {
+    return PATH + "/" + UrlEncoding.pathSegment(name);
   }
 
   private static String at(long expectedIndex) {

@@ -6,10 +6,9 @@ import io.tidemark.server.command.ExitCode;
 import io.tidemark.tools.client.ApiCall;
 import io.tidemark.tools.client.ApiResult;
 import io.tidemark.tools.client.ClientOptions;
+import io.tidemark.tools.client.UrlEncoding;
 import io.tidemark.tools.output.Columns;
 import io.tidemark.tools.output.CommandOutput;
-import java.net.URLEncoder;
-import java.nio.charset.StandardCharsets;
 import java.util.Objects;
 import picocli.CommandLine.Model.CommandSpec;
 
@@ -34,9 +33,7 @@ record DrainStateChange(String node, String verb, DrainRequest body) {
 
   /** Sends the request, prints the result, and returns the exit code. */
   int send(CommandSpec spec, ClientOptions client) {
-    String path =
-        "/v1/cluster/members/%s/%s"
-            .formatted(URLEncoder.encode(node, StandardCharsets.UTF_8), verb);
+    String path = "/v1/cluster/members/%s/%s".formatted(UrlEncoding.pathSegment(node), verb);
     // Draining and undraining are idempotent.
     ApiResult result = client.call(ApiCall.idempotent("POST", path, body));
     if (!(result instanceof ApiResult.Response response) || !response.succeeded()) {

@@ -3,6 +3,7 @@ package io.tidemark.tools.compensation;
 import io.tidemark.http.api.transaction.AddCompensationRequest;
 import io.tidemark.tools.client.ApiCall;
 import io.tidemark.tools.client.ClientOptions;
+import io.tidemark.tools.client.UrlEncoding;
 import io.tidemark.tools.output.Fields;
 import io.tidemark.tools.transaction.AttemptOption;
 import java.util.concurrent.Callable;
@@ -40,7 +41,7 @@ final class CompensationAddCommand implements Callable<Integer> {
   @Override
   public Integer call() {
     String path =
-        "/v1/transactions/%s/compensations".formatted(CompensationCommand.segment(transaction));
+        "/v1/transactions/%s/compensations".formatted(UrlEncoding.pathSegment(transaction));
     ApiCall call =
         ApiCall.idempotent("POST", path, new AddCompensationRequest(url, body, attempt.value()));
     return Fields.print(spec, client, client.call(call));

@@ -1,7 +1,6 @@
 package io.tidemark.tools.compensation;
 
-import java.net.URLEncoder;
-import java.nio.charset.StandardCharsets;
+import io.tidemark.tools.client.UrlEncoding;
 import picocli.CommandLine.Command;
 
 /** Groups the compensation commands. */
@@ -28,10 +27,6 @@ public final class CompensationCommand {
 
   /** Returns a compensation's path. The id is escaped here and validated by the server. */
   static String path(String id) {
-    return ALL + "/" + segment(id);
-  }
-
-  static String segment(String text) {
-    return URLEncoder.encode(text, StandardCharsets.UTF_8).replace("+", "%20");
+    return ALL + "/" + UrlEncoding.pathSegment(id);
   }
 }

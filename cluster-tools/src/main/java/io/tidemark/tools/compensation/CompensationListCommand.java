@@ -5,7 +5,6 @@ import io.tidemark.http.api.transaction.CompensationPage;
 import io.tidemark.http.api.transaction.CompensationResponse;
 import io.tidemark.tools.client.ClientOptions;
 import io.tidemark.tools.output.Pages;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
@@ -46,17 +45,9 @@ final class CompensationListCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws JsonProcessingException {
-    List<String> query = new ArrayList<>();
-    if (state != null) {
-      query.add("state=" + CompensationCommand.segment(state));
-    }
-    if (transaction != null) {
-      query.add("transaction=" + CompensationCommand.segment(transaction));
-    }
-    if (failing) {
-      query.add("failing=true");
-    }
-    String path = CompensationCommand.ALL + (query.isEmpty() ? "" : "?" + String.join("&", query));
+    String path = Pages.withParameter(CompensationCommand.ALL, "state", state);
+    path = Pages.withParameter(path, "transaction", transaction);
+    path = Pages.withParameter(path, "failing", failing ? "true" : null);
     return Pages.print(
         spec, client, path, CompensationPage.class, HEADER, CompensationListCommand::row);
   }

@@ -1,5 +1,6 @@
 package io.tidemark.tools.compensation;
 
+import io.tidemark.tools.client.UrlEncoding;
 import picocli.CommandLine.Command;
 
 /** Groups the commands for webhook destinations. */
@@ -19,6 +20,6 @@ public final class DestinationCommand {
   static final String ALL = "/v1/destinations";
 
   static String path(String name) {
-    return ALL + "/" + CompensationCommand.segment(name);
+    return ALL + "/" + UrlEncoding.pathSegment(name);
   }
 }

@@ -1,7 +1,7 @@
 package io.tidemark.tools.config;
 
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
+import io.tidemark.http.json.ApiJson;
 import io.tidemark.node.config.ConfigReport;
 import io.tidemark.node.config.EffectiveSetting;
 import io.tidemark.node.config.LoadedConfig;
@@ -76,7 +76,7 @@ final class ConfigPrintCommand implements Callable<Integer> {
   }
 
   private static String json(List<EffectiveSetting> settings) {
-    ArrayNode array = new JsonMapper().createArrayNode();
+    ArrayNode array = ApiJson.MAPPER.createArrayNode();
     for (EffectiveSetting setting : settings) {
       array
           .addObject()

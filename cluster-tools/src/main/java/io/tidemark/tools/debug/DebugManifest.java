@@ -1,12 +1,12 @@
 package io.tidemark.tools.debug;
 
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.tidemark.http.json.ApiJson;
 import java.time.InstantSource;
 
 /** Records which files a bundle has from each node, and which could not be fetched. */
 final class DebugManifest {
-  private final ObjectNode manifest = new JsonMapper().createObjectNode();
+  private final ObjectNode manifest = ApiJson.MAPPER.createObjectNode();
 
   DebugManifest(String version, InstantSource clock) {
     manifest.put("created_at", clock.instant().toString());

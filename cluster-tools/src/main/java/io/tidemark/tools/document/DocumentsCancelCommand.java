@@ -8,12 +8,11 @@ import io.tidemark.tools.client.ApiCall;
 import io.tidemark.tools.client.ApiResult;
 import io.tidemark.tools.client.ClientOptions;
 import io.tidemark.tools.client.DryRunOption;
+import io.tidemark.tools.client.UrlEncoding;
 import io.tidemark.tools.namespace.NamespacePath;
 import io.tidemark.tools.output.Fields;
 import io.tidemark.tools.output.NewRoute;
 import java.io.PrintWriter;
-import java.net.URLEncoder;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.Callable;
@@ -89,7 +88,7 @@ final class DocumentsCancelCommand implements Callable<Integer> {
   }
 
   private int cancelByRef(String given) {
-    String escaped = URLEncoder.encode(given, StandardCharsets.UTF_8).replace("+", "%20");
+    String escaped = UrlEncoding.pathSegment(given);
     String path =
         NamespacePath.of(name)
             + "/refs/"

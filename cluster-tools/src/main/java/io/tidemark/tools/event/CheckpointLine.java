@@ -2,7 +2,6 @@ package io.tidemark.tools.event;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.nimbusds.jose.JOSEException;
 import com.nimbusds.jose.JWSAlgorithm;
@@ -11,6 +10,7 @@ import com.nimbusds.jose.jwk.ECKey;
 import com.nimbusds.jwt.JWTClaimsSet;
 import com.nimbusds.jwt.SignedJWT;
 import io.tidemark.http.api.event.Checkpoint;
+import io.tidemark.http.json.ApiJson;
 import io.tidemark.tools.client.ApiCall;
 import io.tidemark.tools.client.ApiResult;
 import io.tidemark.tools.client.ClientOptions;
@@ -59,7 +59,7 @@ public record CheckpointLine(String event, String hash, String issuer, String ke
     // The node that serves the key set may learn of a new key slightly later.
     for (int attempt = 0; attempt < ATTEMPTS_MAX; attempt++) {
       String line = of(signature, get(client, "/.well-known/jwks.json").as(JsonNode.class));
-      if (!new JsonMapper().readTree(line).path(KEY).isMissingNode()) {
+      if (!ApiJson.MAPPER.readTree(line).path(KEY).isMissingNode()) {
         return line;
       }
       LockSupport.parkNanos(PAUSE_NANOS);
@@ -78,7 +78,7 @@ public record CheckpointLine(String event, String hash, String issuer, String ke
   }
 
   private static String of(String signature, JsonNode keys) throws JsonProcessingException {
-    ObjectNode line = new JsonMapper().createObjectNode().put(CHECKPOINT, signature);
+    ObjectNode line = ApiJson.MAPPER.createObjectNode().put(CHECKPOINT, signature);
     try {
       JsonNode key = keyIn(keys, SignedJWT.parse(signature).getHeader().getKeyID());
       if (!key.isMissingNode()) {
@@ -87,7 +87,7 @@ public record CheckpointLine(String event, String hash, String issuer, String ke
     } catch (ParseException e) {
       throw new IllegalStateException("the node's signature is malformed", e);
     }
-    return new JsonMapper().writeValueAsString(line);
+    return ApiJson.MAPPER.writeValueAsString(line);
   }
 
   /** Returns the key with this id from a key set, or a missing node. */
@@ -97,7 +97,7 @@ public record CheckpointLine(String event, String hash, String issuer, String ke
         return key;
       }
     }
-    return new JsonMapper().missingNode();
+    return ApiJson.MAPPER.missingNode();
   }
 
   /**
@@ -107,7 +107,7 @@ public record CheckpointLine(String event, String hash, String issuer, String ke
    */
   static CheckpointLine read(String text) {
     try {
-      JsonNode line = new JsonMapper().readTree(text);
+      JsonNode line = ApiJson.MAPPER.readTree(text);
       if (!line.path(KEY).isObject()) {
         throw new IllegalArgumentException("its key is missing");
       }
@@ -115,7 +115,7 @@ public record CheckpointLine(String event, String hash, String issuer, String ke
       ECKey key = ECKey.parse(line.path(KEY).toString());
       JWTClaimsSet claims = signed.getJWTClaimsSet();
       boolean whole =
-          new JsonMapper().writeValueAsString(line).equals(text)
+          ApiJson.MAPPER.writeValueAsString(line).equals(text)
               && key.toPublicJWK().toJSONString().equals(line.path(KEY).toString())
               && JWSAlgorithm.ES256.equals(key.getAlgorithm())
               && Objects.equals(key.getKeyID(), signed.getHeader().getKeyID())

@@ -2,7 +2,7 @@ package io.tidemark.tools.event;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
+import io.tidemark.http.json.ApiJson;
 import io.tidemark.tools.client.ApiCall;
 import io.tidemark.tools.client.ApiResult;
 import io.tidemark.tools.client.ClientOptions;
@@ -19,7 +19,6 @@ public final class EventFeed {
   private static final int RESPONSE_MILLIS_MAX = (WAIT_SECONDS + 10) * 1_000;
 
   private final ClientOptions client;
-  private final JsonMapper mapper = new JsonMapper();
   private final EventQueryOptions query;
   private String last;
   private boolean more;
@@ -76,7 +75,7 @@ public final class EventFeed {
     queryIgnored = query.isSet() && response.moreEvents().isEmpty();
     List<String> lines = response.text().lines().toList();
     String gap = "";
-    if (!lines.isEmpty() && !mapper.readTree(lines.getFirst()).has("id")) {
+    if (!lines.isEmpty() && !ApiJson.MAPPER.readTree(lines.getFirst()).has("id")) {
       gap = lines.getFirst();
       lines = lines.subList(1, lines.size());
     }
@@ -138,6 +137,6 @@ public final class EventFeed {
   }
 
   JsonNode read(String line) throws JsonProcessingException {
-    return Objects.requireNonNull(mapper.readTree(line));
+    return Objects.requireNonNull(ApiJson.MAPPER.readTree(line));
   }
 }

@@ -2,9 +2,8 @@ package io.tidemark.tools.event;
 
 import io.tidemark.tools.client.ApiCall;
 import io.tidemark.tools.client.ClientOptions;
+import io.tidemark.tools.client.UrlEncoding;
 import io.tidemark.tools.output.Fields;
-import java.net.URLEncoder;
-import java.nio.charset.StandardCharsets;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -35,7 +34,7 @@ final class EventsPersonCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    String path = "/v1/events/persons/" + URLEncoder.encode(name, StandardCharsets.UTF_8);
+    String path = "/v1/events/persons/" + UrlEncoding.pathSegment(name);
     return Fields.print(
         spec,
         client,

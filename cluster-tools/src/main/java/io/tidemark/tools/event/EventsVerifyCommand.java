@@ -2,7 +2,7 @@ package io.tidemark.tools.event;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
+import io.tidemark.http.json.ApiJson;
 import io.tidemark.http.json.JsonErrors;
 import io.tidemark.server.command.ExitCode;
 import io.tidemark.tools.client.Failure;
@@ -98,7 +98,7 @@ final class EventsVerifyCommand implements Callable<Integer> {
   }
 
   private static boolean isKnown(CheckpointLine signed, Path keys) throws IOException {
-    JsonNode known = new JsonMapper().readTree(Files.readAllBytes(keys));
+    JsonNode known = ApiJson.MAPPER.readTree(Files.readAllBytes(keys));
     return CheckpointLine.keyIn(known, signed.keyId()).equals(signed.key());
   }
 }

@@ -1,7 +1,6 @@
 package io.tidemark.tools.lease;
 
-import java.net.URLEncoder;
-import java.nio.charset.StandardCharsets;
+import io.tidemark.tools.client.UrlEncoding;
 import picocli.CommandLine.Command;
 
 /** Groups the lease commands. */
@@ -20,10 +19,6 @@ public final class LeaseCommand {
 
   /** Returns a lease's path. The name is escaped here and validated by the server. */
   static String path(String name) {
-    return "/v1/leases/" + encoded(name);
-  }
-
-  static String encoded(String text) {
-    return URLEncoder.encode(text, StandardCharsets.UTF_8).replace("+", "%20");
+    return "/v1/leases/" + UrlEncoding.pathSegment(name);
   }
 }

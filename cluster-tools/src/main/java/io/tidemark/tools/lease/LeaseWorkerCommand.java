@@ -3,6 +3,7 @@ package io.tidemark.tools.lease;
 import io.tidemark.http.api.lease.WorkerRequest;
 import io.tidemark.tools.client.ApiCall;
 import io.tidemark.tools.client.ClientOptions;
+import io.tidemark.tools.client.UrlEncoding;
 import io.tidemark.tools.output.Fields;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
@@ -56,7 +57,7 @@ final class LeaseWorkerCommand implements Callable<Integer> {
   public Integer call() {
     String path =
         "/v1/worker-pools/%s/leases/%s"
-            .formatted(LeaseCommand.encoded(name), LeaseCommand.encoded(holder));
+            .formatted(UrlEncoding.pathSegment(name), UrlEncoding.pathSegment(holder));
     ApiCall call = ApiCall.idempotent("PUT", path, new WorkerRequest(bits, ttl, workers));
     return Fields.print(spec, client, client.call(call));
   }

@@ -1,7 +1,6 @@
 package io.tidemark.tools.namespace;
 
-import java.net.URLEncoder;
-import java.nio.charset.StandardCharsets;
+import io.tidemark.tools.client.UrlEncoding;
 
 /** The HTTP paths of namespaces. */
 public final class NamespacePath {
@@ -12,6 +11,6 @@ public final class NamespacePath {
 
   /** Returns a namespace's path. The name is escaped here and validated by the server. */
   public static String of(String name) {
-    return ALL + "/" + URLEncoder.encode(name, StandardCharsets.UTF_8).replace("+", "%20");
+    return ALL + "/" + UrlEncoding.pathSegment(name);
   }
 }

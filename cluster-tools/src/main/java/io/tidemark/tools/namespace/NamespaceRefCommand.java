@@ -2,9 +2,8 @@ package io.tidemark.tools.namespace;
 
 import io.tidemark.tools.client.ApiCall;
 import io.tidemark.tools.client.ClientOptions;
+import io.tidemark.tools.client.UrlEncoding;
 import io.tidemark.tools.output.Fields;
-import java.net.URLEncoder;
-import java.nio.charset.StandardCharsets;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -40,7 +39,7 @@ final class NamespaceRefCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    String text = URLEncoder.encode(ref, StandardCharsets.UTF_8).replace("+", "%20");
+    String text = UrlEncoding.pathSegment(ref);
     String path = NamespacePath.of(name) + "/refs/" + text;
     return Fields.print(
         spec,

@@ -1,9 +1,9 @@
 package io.tidemark.tools.namespace;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.tidemark.http.json.ApiJson;
 import io.tidemark.http.json.JsonErrors;
 import java.util.List;
 import java.util.stream.Stream;
@@ -19,8 +19,7 @@ final class RuleFields {
    * @throws IllegalArgumentException if an argument is not a field, or a field is given twice
    */
   static String json(List<String> arguments) {
-    JsonMapper mapper = new JsonMapper();
-    ObjectNode rule = mapper.createObjectNode();
+    ObjectNode rule = ApiJson.MAPPER.createObjectNode();
     for (String argument : arguments) {
       int equals = argument.indexOf('=');
       boolean json = equals > 0 && argument.charAt(equals - 1) == ':';
@@ -35,7 +34,7 @@ final class RuleFields {
       String value = argument.substring(equals + 1);
       if (json) {
         try {
-          rule.set(field, mapper.readTree(value));
+          rule.set(field, ApiJson.MAPPER.readTree(value));
         } catch (JsonProcessingException e) {
           throw new IllegalArgumentException(
               "the value of %s is not JSON: %s; for a string write %s=TEXT"

@@ -2,7 +2,7 @@ package io.tidemark.tools.namespace;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
+import io.tidemark.http.json.ApiJson;
 import io.tidemark.tools.client.ApiResult;
 import io.tidemark.tools.client.ClientOptions;
 import io.tidemark.tools.output.Fields;
@@ -23,7 +23,7 @@ final class RuleOutput {
     int exitCode = Fields.print(spec, client, result);
     if (result instanceof ApiResult.Response response && response.succeeded()) {
       PrintWriter err = spec.commandLine().getErr();
-      for (JsonNode warning : new JsonMapper().readTree(response.text()).path("warnings")) {
+      for (JsonNode warning : ApiJson.MAPPER.readTree(response.text()).path("warnings")) {
         err.println("warning: " + warning.asText());
       }
       err.flush();

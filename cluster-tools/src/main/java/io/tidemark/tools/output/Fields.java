@@ -2,7 +2,7 @@ package io.tidemark.tools.output;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
+import io.tidemark.http.json.ApiJson;
 import io.tidemark.server.command.ExitCode;
 import io.tidemark.tools.client.ApiResult;
 import io.tidemark.tools.client.ClientOptions;
@@ -35,7 +35,7 @@ public final class Fields {
     List<List<String>> rows = new ArrayList<>();
     try {
       for (Map.Entry<String, JsonNode> field :
-          new JsonMapper().readTree(response.text()).properties()) {
+          ApiJson.MAPPER.readTree(response.text()).properties()) {
         rows.add(List.of(field.getKey(), text(field.getValue())));
       }
     } catch (JsonProcessingException e) {

@@ -10,8 +10,7 @@ import io.tidemark.server.command.ExitCode;
 import io.tidemark.tools.client.ApiCall;
 import io.tidemark.tools.client.ApiResult;
 import io.tidemark.tools.client.ClientOptions;
-import java.net.URLEncoder;
-import java.nio.charset.StandardCharsets;
+import io.tidemark.tools.client.UrlEncoding;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
@@ -135,11 +134,7 @@ public final class Pages {
   public static String withParameter(String path, String name, @Nullable String value) {
     return value == null
         ? path
-        : path
-            + (path.contains("?") ? "&" : "?")
-            + name
-            + "="
-            + URLEncoder.encode(value, StandardCharsets.UTF_8);
+        : path + (path.contains("?") ? "&" : "?") + name + "=" + UrlEncoding.queryValue(value);
   }
 
   /** Returns the request for a page; the first one has no token. The path may set the size. */

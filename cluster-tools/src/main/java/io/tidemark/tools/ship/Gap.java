@@ -2,7 +2,7 @@ package io.tidemark.tools.ship;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
+import io.tidemark.http.json.ApiJson;
 
 /**
  * A node's notice that a page doesn't directly follow the cursor.
@@ -13,10 +13,8 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
  */
 record Gap(boolean lost, String common, String lineage) {
 
-  private static final JsonMapper MAPPER = new JsonMapper();
-
   static Gap of(String line) throws JsonProcessingException {
-    JsonNode notice = MAPPER.readTree(line);
+    JsonNode notice = ApiJson.MAPPER.readTree(line);
     boolean lost = notice.has("lost");
     JsonNode fields = notice.path(lost ? "lost" : "forked");
     return new Gap(lost, fields.path("common").asText(), fields.path("lineage").asText());

@@ -1,9 +1,9 @@
 package io.tidemark.tools.ship;
 
+import io.tidemark.tools.client.UrlEncoding;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.net.URLDecoder;
-import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
@@ -74,8 +74,7 @@ record PostgresAddress(String servers, String url, Map<String, String> propertie
             parameters.remove("dbname"), decoded(address.getRawPath().replaceFirst("^/", "")));
     return new PostgresAddress(
         servers,
-        "jdbc:postgresql://%s/%s"
-            .formatted(servers, URLEncoder.encode(database, StandardCharsets.UTF_8)),
+        "jdbc:postgresql://%s/%s".formatted(servers, UrlEncoding.pathSegment(database)),
         PostgresParameters.translate(parameters, environment));
   }
 

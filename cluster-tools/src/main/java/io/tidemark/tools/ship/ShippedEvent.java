@@ -2,7 +2,7 @@ package io.tidemark.tools.ship;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
+import io.tidemark.http.json.ApiJson;
 
 /**
  * An event being shipped.
@@ -15,12 +15,11 @@ public record ShippedEvent(String id, String time, JsonNode fields, String line)
   /** The prefix of every event line. */
   public static final String BEGIN = "{\"id\":";
 
-  private static final JsonMapper MAPPER = new JsonMapper();
   private static final int DAY_LENGTH = "2026-12-22".length();
 
   /** Parses an event line. */
   public static ShippedEvent of(String line) throws JsonProcessingException {
-    JsonNode fields = MAPPER.readTree(line);
+    JsonNode fields = ApiJson.MAPPER.readTree(line);
     return new ShippedEvent(fields.path("id").asText(), fields.path("time").asText(), fields, line);
   }
 

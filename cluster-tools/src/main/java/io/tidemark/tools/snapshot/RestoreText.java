@@ -1,9 +1,9 @@
 package io.tidemark.tools.snapshot;
 
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.tidemark.core.archive.ArchiveRecord;
 import io.tidemark.core.value.NodeName;
+import io.tidemark.http.json.ApiJson;
 import io.tidemark.node.config.NodeConfig;
 import io.tidemark.snapshot.SnapshotContent;
 import io.tidemark.snapshot.SnapshotSummary;
@@ -28,7 +28,7 @@ record RestoreText(
 
   /** Returns one JSON object. As in the API, numbers that may be large are strings. */
   String json() {
-    ObjectNode json = new JsonMapper().createObjectNode();
+    ObjectNode json = ApiJson.MAPPER.createObjectNode();
     json.put("node", config.name().value());
     json.put("data_dir", config.dataDir().toString());
     json.put("cluster_id", state.clusterId());

@@ -1,8 +1,8 @@
 package io.tidemark.tools.snapshot;
 
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.tidemark.crypto.MasterKeys;
 import io.tidemark.crypto.MissingKeyException;
+import io.tidemark.http.json.ApiJson;
 import io.tidemark.node.config.identity.StartRefusedException;
 import io.tidemark.node.operate.encryption.MasterKeySourceException;
 import io.tidemark.node.operate.offline.OfflineBackup;
@@ -209,7 +209,7 @@ final class SnapshotSaveCommand implements Callable<Integer> {
   private String reportUnverified(String masterId, long sizeBytes) {
     return switch (client.output()) {
       case JSON ->
-          new JsonMapper()
+          ApiJson.MAPPER
               .createObjectNode()
               .put("file", file.toString())
               .put("size_bytes", sizeBytes)

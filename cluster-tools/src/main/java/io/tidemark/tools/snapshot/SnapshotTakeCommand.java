@@ -6,9 +6,8 @@ import io.tidemark.server.command.ExitCode;
 import io.tidemark.tools.client.ApiCall;
 import io.tidemark.tools.client.ApiResult;
 import io.tidemark.tools.client.ClientOptions;
+import io.tidemark.tools.client.UrlEncoding;
 import io.tidemark.tools.output.CommandOutput;
-import java.net.URLEncoder;
-import java.nio.charset.StandardCharsets;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -54,8 +53,7 @@ final class SnapshotTakeCommand implements Callable<Integer> {
     ApiCall take =
         ApiCall.rawMutation(
                 "POST",
-                "/v1/cluster/members/%s/snapshot"
-                    .formatted(URLEncoder.encode(member, StandardCharsets.UTF_8)),
+                "/v1/cluster/members/%s/snapshot".formatted(UrlEncoding.pathSegment(member)),
                 "{}")
             .withResponseTimeout(RESPONSE_MILLIS_MAX);
     ApiResult result = client.call(take);

@@ -1,7 +1,7 @@
 package io.tidemark.tools.snapshot;
 
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.tidemark.http.json.ApiJson;
 import io.tidemark.snapshot.SnapshotContent;
 import io.tidemark.tools.output.Columns;
 import java.nio.file.Path;
@@ -30,7 +30,7 @@ final class SnapshotText {
   }
 
   ObjectNode jsonObject() {
-    ObjectNode json = new JsonMapper().createObjectNode();
+    ObjectNode json = ApiJson.MAPPER.createObjectNode();
     json.put("file", file.toString());
     json.put("cluster_id", content.summary().clusterId());
     json.put("epoch", content.summary().epoch());

@@ -1,7 +1,6 @@
 package io.tidemark.tools.tenant;
 
-import java.net.URLEncoder;
-import java.nio.charset.StandardCharsets;
+import io.tidemark.tools.client.UrlEncoding;
 
 /** The HTTP paths of tenants. */
 final class TenantPath {
@@ -12,6 +11,6 @@ final class TenantPath {
 
   /** Returns a tenant's path. The name is escaped here and validated by the server. */
   static String of(String name) {
-    return ALL + "/" + URLEncoder.encode(name, StandardCharsets.UTF_8).replace("+", "%20");
+    return ALL + "/" + UrlEncoding.pathSegment(name);
   }
 }

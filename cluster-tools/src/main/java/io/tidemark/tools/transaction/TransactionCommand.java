@@ -1,7 +1,6 @@
 package io.tidemark.tools.transaction;
 
-import java.net.URLEncoder;
-import java.nio.charset.StandardCharsets;
+import io.tidemark.tools.client.UrlEncoding;
 import picocli.CommandLine.Command;
 
 /** Groups the transaction commands. */
@@ -29,6 +28,6 @@ public final class TransactionCommand {
 
   /** Returns a transaction's path. The id is escaped here and validated by the server. */
   static String path(String id) {
-    return ALL + "/" + URLEncoder.encode(id, StandardCharsets.UTF_8).replace("+", "%20");
+    return ALL + "/" + UrlEncoding.pathSegment(id);
   }
 }

@@ -5,9 +5,6 @@ import io.tidemark.http.api.transaction.Transaction;
 import io.tidemark.http.api.transaction.TransactionPage;
 import io.tidemark.tools.client.ClientOptions;
 import io.tidemark.tools.output.Pages;
-import java.net.URLEncoder;
-import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
@@ -46,14 +43,8 @@ final class TransactionListCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws JsonProcessingException {
-    List<String> query = new ArrayList<>();
-    if (state != null) {
-      query.add("state=" + URLEncoder.encode(state, StandardCharsets.UTF_8));
-    }
-    if (namespace != null) {
-      query.add("namespace=" + URLEncoder.encode(namespace, StandardCharsets.UTF_8));
-    }
-    String path = TransactionCommand.ALL + (query.isEmpty() ? "" : "?" + String.join("&", query));
+    String path = Pages.withParameter(TransactionCommand.ALL, "state", state);
+    path = Pages.withParameter(path, "namespace", namespace);
     return Pages.print(
         spec, client, path, TransactionPage.class, HEADER, TransactionListCommand::row);
   }

@@ -10,8 +10,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Collects a request's body and parses it together with the query. Connections usually repeat the
- * same request, so the last parse result is cached, whoever the caller is. Confined to the
- * connection's event loop.
+ * same request, so the last parse result is cached for any caller. Confined to the connection's
+ * event loop.
  */
 final class GenerateRequestReader {
 
