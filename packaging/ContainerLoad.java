@@ -7,237 +7,376 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.time.LocalTime;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
+import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * Requests IDs from every target while the cluster is disrupted, and detects duplicates and
- * unexpected failures. Reads commands from standard input:
+ * Requests IDs while a cluster is disrupted, and detects duplicates, refs that change their number,
+ * and failed requests. The API key is in {@code TIDEMARK_API_KEY}. The arguments are one of:
  *
  * <ul>
- *   <li>{@code excuse NAME...}: these targets may fail from now on
- *   <li>{@code expect NAME...}: these must not fail any more, once each has responded
- *   <li>{@code step NAME}: prints the results since the last step
- *   <li>{@code end}: prints the totals and exits
+ *   <li>{@code servers NAME=URL...}: each server has one client, which never retries. It is excused
+ *       until its first {@code expect}.
+ *   <li>{@code service URL}: each kind of request has two clients. One keeps its connection, and
+ *       one connects for every request. A client retries once, on a new connection, after a 503 or
+ *       if it got no response. It first waits for {@code Retry-After}, or else a second.
  * </ul>
  *
- * <p>Each command prints one line. Exits with 1 if there was a duplicate or a failure. Calls
- * present the key in {@code TIDEMARK_API_KEY}.
+ * <p>Each command on standard input prints one line, which begins with {@code ok}, {@code failed}
+ * or {@code MEASURED}. Without names, a command applies to all clients.
+ *
+ * <ul>
+ *   <li>{@code excuse [NAME...]}: requests may fail from now on
+ *   <li>{@code expect [NAME...]}: waits until the clients have recovered, and ends the excuse
+ *   <li>{@code progress}: waits until every client has had another success
+ *   <li>{@code key KEY}: uses this API key from now on
+ *   <li>{@code reconnect}: replaces the connections that clients keep
+ *   <li>{@code refs off}, {@code refs on}: whether new refs must keep their numbers
+ *   <li>{@code report}: waits for recovery, and prints a verdict and the figures since the last one
+ *   <li>{@code step NAME}: prints the figures since the last step at once
+ *   <li>{@code end}: prints the totals, and exits with 1 after a fault or if no ID was issued
+ * </ul>
  */
 final class ContainerLoad {
 
-  private static final Duration CALL_MAX = Duration.ofSeconds(10);
-  private static final Duration ANSWER_MAX = Duration.ofSeconds(30);
-  private static final long PAUSE_NANOS = 20_000_000;
-  private static final int FAULTS_KEPT_MAX = 20;
+  private static final Duration CONNECT_MAX = Duration.ofSeconds(2);
+  private static final Duration RESPONSE_MAX = Duration.ofSeconds(10);
+  private static final int FAULTS_SHOWN_MAX = 20;
 
-  /** The request bodies, keyed by a prefix that distinguishes the IDs of different rules. */
-  private static final Map<String, String> BODIES = bodies();
+  /** A client has recovered once it has had {@code successesInARow}. */
+  private record Policy(
+      boolean retries, Duration pause, int successesInARow, Duration recoveryMax) {}
 
-  private static final String KEY =
-      Objects.requireNonNullElse(System.getenv("TIDEMARK_API_KEY"), "");
+  private static final Policy SERVERS =
+      new Policy(false, Duration.ofMillis(20), 1, Duration.ofSeconds(30));
 
-  private final HttpClient client =
-      HttpClient.newBuilder()
-          .version(HttpClient.Version.HTTP_1_1)
-          .connectTimeout(Duration.ofSeconds(2))
-          .build();
+  /** After a restore from a backup, snowflakes are refused for two minutes. */
+  private static final Policy SERVICE =
+      new Policy(true, Duration.ofMillis(400), 10, Duration.ofSeconds(200));
+
+  /** A request, and how many IDs it must return. IDs are unique within a name. */
+  private record Kind(String name, String body, int count) {
+    static Kind batch(String field, String name, int count) {
+      return new Kind(name, "{\"%s\":\"%s\",\"count\":%d}".formatted(field, name, count), count);
+    }
+  }
+
+  private static final Kind UUID7 = new Kind("uuid7", "{}", 1);
+  private static final Kind ULIDS = Kind.batch("format", "ulid", 5);
+  private static final Kind SNOWFLAKE = new Kind("snowflake", "{\"format\":\"snowflake\"}", 1);
+  private static final Kind SNOWFLAKES = Kind.batch("format", "snowflake", 5);
+  private static final Kind REF =
+      new Kind("invoices", "{\"namespace\":\"invoices\",\"ref\":\"%s\"}", 1);
+
+  private record Document(String ref, List<String> ids) {}
+
+  /** The result of one attempt. The status is 0 if there was no response. */
+  private record Attempt(int status, String text, Duration retryAfter) {}
+
+  private final Policy policy;
+  private final HttpClient reconnecting = newHttpClient();
+  private final List<Client> clients = new ArrayList<>();
   private final Set<String> seen = ConcurrentHashMap.newKeySet();
-  private final Map<String, Target> targets = new LinkedHashMap<>();
-  private final List<String> faults = new ArrayList<>();
-  private final AtomicLong calls = new AtomicLong();
-  private final AtomicLong excused = new AtomicLong();
-  private final AtomicLong slowestNanos = new AtomicLong();
+  private final List<Document> documents = new CopyOnWriteArrayList<>();
+  private volatile String key = System.getenv("TIDEMARK_API_KEY");
+  private volatile boolean remembersRefs = true;
+
+  // Guarded by this.
+  private Figures figures = new Figures();
   private long failed;
-  private long repeated;
+  private long wrong;
+  private long lastSuccessNanos = System.nanoTime();
 
-  private ContainerLoad() {}
-
-  /** A server to request IDs from. A counter of excuse and expect commands reveals changes. */
-  private static final class Target {
-    private final String name;
-    private final URI address;
-    private volatile boolean mayFail;
-    private volatile long changes;
-    private volatile long responses;
-
-    Target(String argument) {
-      int equals = argument.indexOf('=');
-      name = argument.substring(0, equals);
-      address = URI.create(argument.substring(equals + 1) + "/generate");
-      // The first "expect" signals that the target is up.
-      mayFail = true;
-    }
+  /** What happened since the last report or step. */
+  private static final class Figures {
+    long succeeded;
+    long retried;
+    long excused;
+    long faults;
+    long slowestNanos;
+    long longestGapNanos;
   }
 
-  public static void main(String[] args) throws IOException, InterruptedException {
-    ContainerLoad load = new ContainerLoad();
-    for (String argument : args) {
-      Target target = new Target(argument);
-      load.targets.put(target.name, target);
-    }
-    for (Target target : load.targets.values()) {
-      Thread.ofPlatform().daemon().start(() -> load.sendRequests(target));
-    }
-    System.exit(load.runCommands() ? 0 : 1);
+  private ContainerLoad(Policy policy) {
+    this.policy = policy;
   }
 
-  private static Map<String, String> bodies() {
-    Map<String, String> bodies = new LinkedHashMap<>();
-    bodies.put("uuid7", "{}");
-    bodies.put("ulid", "{\"format\":\"ulid\",\"count\":5}");
-    bodies.put("snowflake", "{\"format\":\"snowflake\"}");
-    bodies.put("orders", "{\"namespace\":\"orders\",\"count\":3}");
-    return bodies;
+  private static ContainerLoad onServers(List<String> servers) {
+    ContainerLoad load = new ContainerLoad(SERVERS);
+    List<Kind> kinds = List.of(UUID7, ULIDS, SNOWFLAKE, Kind.batch("namespace", "orders", 3));
+    for (String server : servers) {
+      String[] nameAndUrl = server.split("=", 2);
+      load.clients.add(load.new Client(nameAndUrl[0], nameAndUrl[1], kinds, true));
+    }
+    load.clients.forEach(client -> client.excused = true);
+    return load;
   }
 
-  /** Executes the commands. Returns whether there were no duplicates or failures. */
-  private boolean runCommands() throws IOException {
+  private static ContainerLoad onService(String url) {
+    System.setProperty("jdk.httpclient.disableRetryConnect", "true"); // No hidden second retry.
+    System.setProperty("sun.net.inetaddr.ttl", "1"); // A reinstalled Service has a new address.
+    ContainerLoad load = new ContainerLoad(SERVICE);
+    Kind orders = Kind.batch("namespace", "orders", 20);
+    for (Kind kind : List.of(UUID7, ULIDS, SNOWFLAKES, orders, REF)) {
+      load.clients.add(load.new Client("service", url, List.of(kind), true));
+      load.clients.add(load.new Client("service", url, List.of(kind), false));
+    }
+    return load;
+  }
+
+  public static void main(String[] args) throws IOException {
+    System.setProperty("jdk.httpclient.allowRestrictedHeaders", "connection");
+    ContainerLoad load =
+        switch (args[0]) {
+          case "servers" -> onServers(List.of(args).subList(1, args.length));
+          case "service" -> onService(args[1]);
+          default -> throw new IllegalArgumentException("unknown mode " + args[0]);
+        };
+    load.clients.forEach(client -> Thread.ofPlatform().daemon().start(client::run));
     BufferedReader in =
         new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
     for (String line = in.readLine(); line != null; line = in.readLine()) {
-      String[] words = line.strip().split(" +");
-      switch (words[0]) {
-        case "excuse" -> change(words, true);
-        case "expect" -> {
-          awaitResponses(words);
-          change(words, false);
-        }
-        case "step" -> say(words[1]);
-        case "end" -> {
-          System.out.printf(
-              "MEASURED all_ids=%d all_failed=%d all_repeated=%d%n", seen.size(), failed, repeated);
-          return verify();
-        }
-        default -> throw new IOException("what is '%s'?".formatted(line));
-      }
+      System.out.println(load.execute(line.split(" ")));
     }
-    throw new IOException("ended without 'end'");
   }
 
-  /** Waits until each target has responded again. */
-  private void awaitResponses(String[] words) throws IOException {
-    long deadline = System.nanoTime() + ANSWER_MAX.toNanos();
-    for (int i = 1; i < words.length; i++) {
-      Target target = targets.get(words[i]);
-      long before = target.responses;
-      while (target.responses == before) {
+  private static HttpClient newHttpClient() {
+    return HttpClient.newBuilder()
+        .version(HttpClient.Version.HTTP_1_1)
+        .connectTimeout(CONNECT_MAX)
+        .build();
+  }
+
+  private String execute(String[] words) {
+    switch (words[0]) {
+      case "excuse" -> named(words).forEach(client -> client.excused = true);
+      case "key" -> key = words[1];
+      case "reconnect" -> clients.forEach(client -> client.persistent = newHttpClient());
+      case "refs" -> remembersRefs = words[1].equals("on");
+      case "progress" -> {
+        return awaitSuccesses(clients, 1);
+      }
+      case "expect" -> {
+        String result = awaitSuccesses(named(words), policy.successesInARow());
+        named(words).forEach(client -> client.excused = false);
+        return result;
+      }
+      case "report" -> {
+        String result = awaitSuccesses(clients, policy.successesInARow());
+        return result.equals("ok") ? report() : result;
+      }
+      case "step" -> {
+        return step(words[1]);
+      }
+      case "end" -> System.exit(end() ? 0 : 1);
+      default -> throw new IllegalArgumentException("unknown command " + words[0]);
+    }
+    return "ok";
+  }
+
+  private List<Client> named(String[] words) {
+    List<String> names = List.of(words).subList(1, words.length);
+    List<Client> named = clients.stream().filter(client -> names.contains(client.name)).toList();
+    if (named.size() < names.size()) {
+      throw new IllegalArgumentException("unknown server among " + names);
+    }
+    return names.isEmpty() ? clients : named;
+  }
+
+  /** Waits until each client has had this many successes in a row, all of them from now on. */
+  private String awaitSuccesses(List<Client> awaited, int count) {
+    long deadline = System.nanoTime() + policy.recoveryMax().toNanos();
+    awaited.forEach(client -> client.successesInARow.set(0));
+    for (Client client : awaited) {
+      while (client.successesInARow.get() < count) {
         if (System.nanoTime() - deadline > 0) {
-          throw new IOException("%s does not respond".formatted(target.name));
+          return "failed to get IDs from %s: %s".formatted(client.name, client.lastError);
         }
-        LockSupport.parkNanos(PAUSE_NANOS);
+        LockSupport.parkNanos(policy.pause().toNanos());
       }
     }
+    return "ok";
   }
 
-  private void change(String[] words, boolean mayFail) {
-    for (int i = 1; i < words.length; i++) {
-      Target target = targets.get(words[i]);
-      target.mayFail = mayFail;
-      target.changes++;
-    }
-    System.out.println("ok");
+  private synchronized String report() {
+    Figures past = figures;
+    figures = new Figures();
+    return ("%s requests=%d retried=%d failed=%d failed_in_outage=%d wrong_ids=%d"
+            + " longest_gap_millis=%d ids_so_far=%d")
+        .formatted(
+            failed + wrong == 0 ? "ok" : "failed",
+            past.succeeded + past.excused + failed,
+            past.retried,
+            failed,
+            past.excused,
+            wrong,
+            past.longestGapNanos / 1_000_000,
+            seen.size());
   }
 
-  /** Prints each kind of error that occurred, and returns whether there was none. */
-  private synchronized boolean verify() {
-    faults.forEach(System.err::println);
-    if (repeated > 0) {
-      System.err.println(repeated + " IDs were issued twice");
-    }
-    if (failed > 0) {
-      System.err.println(failed + " requests failed on targets that had to serve them");
-    }
-    if (seen.isEmpty()) {
-      System.err.println("no ID was issued");
-    }
-    return failed == 0 && repeated == 0 && !seen.isEmpty();
+  private synchronized String step(String name) {
+    Figures past = figures;
+    figures = new Figures();
+    long slowestMillis = past.slowestNanos / 1_000_000;
+    return ("MEASURED %1$s_calls=%2$d %1$s_failed=%3$d %1$s_excused=%4$d %1$s_slowest_millis=%5$d"
+            + " ids_so_far=%6$d repeated_so_far=%7$d")
+        .formatted(name, past.succeeded, failed, past.excused, slowestMillis, seen.size(), wrong);
   }
 
-  private synchronized void say(String step) {
+  private synchronized boolean end() {
     System.out.printf(
-        "MEASURED %1$s_calls=%2$d %1$s_failed=%3$d %1$s_excused=%4$d %1$s_slowest_millis=%5$d"
-            + " ids_so_far=%6$d repeated_so_far=%7$d%n",
-        step,
-        calls.getAndSet(0),
-        failed,
-        excused.getAndSet(0),
-        TimeUnit.NANOSECONDS.toMillis(slowestNanos.getAndSet(0)),
-        seen.size(),
-        repeated);
-    faults.forEach(System.err::println);
-    faults.clear();
+        "MEASURED all_ids=%d all_failed=%d all_repeated=%d%n", seen.size(), failed, wrong);
+    return failed + wrong == 0 && !seen.isEmpty();
   }
 
-  private void sendRequests(Target target) {
-    while (true) {
-      for (Map.Entry<String, String> way : BODIES.entrySet()) {
-        boolean wasExcused = target.mayFail;
-        long changes = target.changes;
-        long begun = System.nanoTime();
-        String fault = call(target, way.getKey(), way.getValue());
-        long took = System.nanoTime() - begun;
-        if (fault.isEmpty()) {
-          calls.incrementAndGet();
-          target.responses++;
-          if (!wasExcused) {
-            slowestNanos.accumulateAndGet(took, Math::max);
-          }
-        } else if (wasExcused || target.mayFail || changes != target.changes) {
-          excused.incrementAndGet();
-        } else {
-          failed(
-              "%s failed at %s after %d ms: %s"
-                  .formatted(way.getKey(), target.name, took / 1_000_000, fault));
-        }
-        LockSupport.parkNanos(PAUSE_NANOS);
-      }
+  private synchronized void countSuccess(long tookNanos) {
+    long now = System.nanoTime();
+    figures.succeeded++;
+    figures.slowestNanos = Math.max(figures.slowestNanos, tookNanos);
+    figures.longestGapNanos = Math.max(figures.longestGapNanos, now - lastSuccessNanos);
+    lastSuccessNanos = now;
+  }
+
+  private synchronized void countRetry() {
+    figures.retried++;
+  }
+
+  private synchronized void countFailure(boolean excused, String error) {
+    if (excused) {
+      figures.excused++;
+      return;
     }
-  }
-
-  private synchronized void failed(String fault) {
     failed++;
-    if (faults.size() < FAULTS_KEPT_MAX) {
-      faults.add(fault);
+    if (figures.faults++ < FAULTS_SHOWN_MAX) {
+      System.err.println(LocalTime.now() + " " + error);
     }
   }
 
-  /** Sends one request and returns the error, if any. IDs are checked even on excused targets. */
-  private String call(Target target, String rule, String body) {
-    HttpRequest request =
-        HttpRequest.newBuilder(target.address)
-            .timeout(CALL_MAX)
-            .header("Accept", "text/plain")
-            .header("Authorization", "Bearer " + KEY)
-            .POST(HttpRequest.BodyPublishers.ofString(body))
-            .build();
-    try {
-      HttpResponse<String> response = client.send(request, HttpResponse.BodyHandlers.ofString());
-      if (response.statusCode() != 200) {
-        return response.statusCode() + " " + response.body();
+  /** Counts a wrong response, which nothing excuses. */
+  private synchronized void countWrong(String error) {
+    if (wrong++ < FAULTS_SHOWN_MAX) {
+      System.err.println(LocalTime.now() + " " + error);
+    }
+  }
+
+  /** One thread that sends its kinds of request in turn. */
+  private final class Client {
+    private final String name;
+    private final URI address;
+    private final List<Kind> kinds;
+    private final boolean keepsConnection;
+    private volatile HttpClient persistent = newHttpClient();
+    private final AtomicInteger successesInARow = new AtomicInteger();
+    private volatile boolean excused;
+    private volatile String lastError = "";
+
+    Client(String name, String url, List<Kind> kinds, boolean keepsConnection) {
+      this.name = name;
+      this.address = URI.create(url + "/generate");
+      this.kinds = kinds;
+      this.keepsConnection = keepsConnection;
+    }
+
+    void run() {
+      while (true) {
+        for (Kind kind : kinds) {
+          if (kind.equals(REF)) {
+            numberNewDocument();
+            repeatEarlierDocument();
+          } else {
+            take(kind, request(kind, kind.body()));
+          }
+          LockSupport.parkNanos(policy.pause().toNanos());
+        }
       }
-      response.body().lines().forEach(id -> take(rule + " " + id));
-      return "";
-    } catch (IOException e) {
-      return e.toString();
-    } catch (InterruptedException e) {
-      throw new IllegalStateException("nobody interrupts", e);
     }
-  }
 
-  private void take(String id) {
-    if (!seen.add(id)) {
-      synchronized (this) {
-        repeated++;
-        faults.add("issued twice: " + id);
+    private void numberNewDocument() {
+      String ref = UUID.randomUUID().toString();
+      List<String> ids = request(REF, REF.body().formatted(ref));
+      take(REF, ids);
+      if (!ids.isEmpty() && remembersRefs) {
+        documents.add(new Document(ref, ids));
+      }
+    }
+
+    private void repeatEarlierDocument() {
+      if (documents.isEmpty()) {
+        return;
+      }
+      Document earlier = documents.get(ThreadLocalRandom.current().nextInt(documents.size()));
+      List<String> ids = request(REF, REF.body().formatted(earlier.ref()));
+      if (!ids.isEmpty() && !ids.equals(earlier.ids())) {
+        countWrong("ref %s had %s, and now has %s".formatted(earlier.ref(), earlier.ids(), ids));
+      }
+    }
+
+    private void take(Kind kind, List<String> ids) {
+      for (String id : ids) {
+        if (!seen.add(kind.name() + " " + id)) {
+          countWrong("issued twice: %s %s".formatted(kind.name(), id));
+        }
+      }
+    }
+
+    /** Returns the IDs, or none if the request failed. */
+    private List<String> request(Kind kind, String body) {
+      boolean beganExcused = excused;
+      long begun = System.nanoTime();
+      Attempt first = send(body, keepsConnection);
+      Attempt last = first;
+      if (policy.retries() && (first.status() == 0 || first.status() == 503)) {
+        countRetry();
+        LockSupport.parkNanos(first.retryAfter().toNanos());
+        last = send(body, false);
+      }
+      long took = System.nanoTime() - begun;
+      if (last.status() != 200) {
+        successesInARow.set(0);
+        lastError = "%s got %d %s".formatted(kind.name(), last.status(), last.text());
+        // Without a retry, a request that began while excused may fail after the excuse has ended.
+        countFailure(
+            excused || (beganExcused && !policy.retries()),
+            "%s failed after %d ms: %s; first attempt: %d %s"
+                .formatted(name, took / 1_000_000, lastError, first.status(), first.text()));
+        return List.of();
+      }
+      List<String> ids = last.text().lines().toList();
+      if (ids.size() != kind.count()) {
+        countWrong("%s got %s, not %d IDs".formatted(body, ids, kind.count()));
+      }
+      countSuccess(beganExcused ? 0 : took);
+      successesInARow.incrementAndGet();
+      return ids;
+    }
+
+    private Attempt send(String body, boolean keepConnection) {
+      HttpRequest request =
+          HttpRequest.newBuilder(address)
+              .timeout(RESPONSE_MAX)
+              .header("Accept", "text/plain")
+              .header("Authorization", "Bearer " + key)
+              .header("Connection", keepConnection ? "keep-alive" : "close")
+              .POST(HttpRequest.BodyPublishers.ofString(body))
+              .build();
+      try {
+        HttpResponse<String> response =
+            (keepConnection ? persistent : reconnecting)
+                .send(request, HttpResponse.BodyHandlers.ofString());
+        long seconds = response.headers().firstValueAsLong("Retry-After").orElse(1);
+        return new Attempt(response.statusCode(), response.body(), Duration.ofSeconds(seconds));
+      } catch (IOException e) {
+        return new Attempt(0, e.toString(), Duration.ofSeconds(1));
+      } catch (InterruptedException e) {
+        throw new IllegalStateException("nothing interrupts a client", e);
       }
     }
   }

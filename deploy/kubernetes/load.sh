@@ -1,11 +1,12 @@
-# Controls the load, which runs without a break from the installation to the end. ServiceLoad.java describes it.
+# Controls the load, which runs without a break from the installation to the end.
+# packaging/ContainerLoad.java describes it.
 # shellcheck shell=bash source-path=SCRIPTDIR
 source "${BASH_SOURCE[0]%/*}/release.sh"
 
 start_load() {
   coproc LOAD {
     TIDEMARK_API_KEY=$key exec "$JAVA_HOME/bin/java" -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xmx256m \
-      "$parts/ServiceLoad.java" "$url"
+      "$checkout/packaging/ContainerLoad.java" service "$url"
   }
   tell_load progress
 }
@@ -21,7 +22,7 @@ tell_load() { # COMMAND...
 # Runs a command that interrupts the service by its nature. Requests may fail until it has ended and all clients
 # have recovered. IDs must still be unique, and refs must keep their numbers.
 as_outage() { # COMMAND...
-  tell_load outage
+  tell_load excuse
   "$@"
-  tell_load recovered
+  tell_load expect
 }

@@ -173,7 +173,7 @@ cut_zone() {
 }
 
 heal_zone() {
-  tell_load recovered
+  tell_load expect
   ip link set node2 master hub
   await_voters 3
 }
@@ -231,7 +231,7 @@ scenario_restore() {
   change_release --set backup.enabled=true
   tell_load refs off
   run_cron_job tidemark-backup
-  tell_load recovered
+  tell_load expect
   as_outage restore "$(find "$(volume_of tidemark-backups)" -name '*.snapshot' -printf '%f\n' | sort | tail -n 1)"
   tell_load refs on
   [ "$(cluster_field .cluster_id)" != "$id" ] || fail "the restored cluster has the old id"
