@@ -6,6 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import io.tidemark.network.PortForward;
+import io.tidemark.tools.FreePorts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -80,7 +82,7 @@ final class ShipIT {
       throws IOException, InterruptedException, SQLException {
     cluster = RealCluster.started(1);
     try (LocalPostgres database = LocalPostgres.started();
-        PulledCable cable = new PulledCable(database.port());
+        PortForward cable = new PortForward(FreePorts.row(1), database.port());
         RealProcess shipper = cluster.command("ship", "--to", database.address(cable.port()))) {
       change();
       awaitShipped(database);
@@ -97,7 +99,7 @@ final class ShipIT {
       }
       awaitShipped(database);
       assertFalse(shipper.output().contains("PostgreSQL"), shipper::output);
-      cable.pull();
+      cable.unplug();
       change();
       Awaitility.await()
           .atMost(RealCluster.PATIENCE)

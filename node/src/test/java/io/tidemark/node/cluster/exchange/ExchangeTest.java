@@ -10,8 +10,8 @@ import io.tidemark.core.encryption.WrappedKey;
 import io.tidemark.core.value.NodeName;
 import io.tidemark.crypto.DataKey;
 import io.tidemark.crypto.MasterKey;
+import io.tidemark.network.PortForward;
 import io.tidemark.node.cluster.exchange.Probe.ObservedProgress;
-import io.tidemark.node.cluster.member.PortForward;
 import io.tidemark.node.cluster.member.TestPorts;
 import io.tidemark.node.cluster.peer.DrainControl;
 import io.tidemark.node.cluster.peer.EncryptionKeyReport;
@@ -135,7 +135,8 @@ class ExchangeTest {
     HostPort front = new HostPort("127.0.0.1", TestPorts.next());
     Inquiry.Request request = new Inquiry.Request("c");
     try (ExchangeServer _ = serve(new EchoExchange());
-        PortForward _ = new PortForward(front, address, filter, UnaryOperator.identity())) {
+        PortForward _ =
+            new PortForward(front.port(), address.port(), filter, UnaryOperator.identity())) {
       client.call(N1, front, PeerRpc.STATUS, request, DEADLINE_MILLIS).join();
       stalled.set(1);
       assertThrows(

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.tidemark.core.value.NodeName;
-import io.tidemark.node.cluster.member.PortForward;
+import io.tidemark.network.PortForward;
 import io.tidemark.node.cluster.member.TestPorts;
 import io.tidemark.node.cluster.tls.PeerTransport;
 import io.tidemark.node.config.HostPort;
@@ -73,8 +73,8 @@ class MessageChecksumsTest {
     server = builder.addService(new Follower()).build().start();
     network =
         new PortForward(
-            address,
-            new HostPort(address.host(), server.getPort()),
+            address.port(),
+            server.getPort(),
             out -> corrupting(Direction.REQUEST, out),
             out -> corrupting(Direction.RESPONSE, out));
     RaftResponderCheck.register(sender);

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.tidemark.core.fault.Fault;
+import io.tidemark.network.PortForward;
 import io.tidemark.node.cluster.peer.MemberChange;
 import io.tidemark.node.cluster.tls.TestingAuthority;
 import io.tidemark.node.config.Discovery;
@@ -73,7 +74,7 @@ class GrownClusterTest {
     set(founder, "raft", hidden);
     founder.start().get().requireOnlyCluster();
     cluster.awaitRegistered(founder);
-    try (var _ = new PortForward(advertised, hidden)) {
+    try (var _ = new PortForward(advertised.port(), hidden.port())) {
       await(() -> !founder.faults.isEmpty());
     }
     assertEquals(Fault.Cause.REMOVED, founder.faults.element().cause());

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import io.tidemark.core.incarnation.IncarnationCommand;
 import io.tidemark.core.value.LogPosition;
 import io.tidemark.core.value.NodeName;
+import io.tidemark.network.PortForward;
 import io.tidemark.node.cluster.exchange.Applied;
 import io.tidemark.node.cluster.exchange.ExchangeServer;
 import io.tidemark.node.cluster.exchange.PeerExchange;
@@ -18,7 +19,6 @@ import io.tidemark.node.config.HostPort;
 import io.tidemark.node.log.ReplicatedLog.ReadPoint;
 import io.tidemark.node.log.Submission;
 import io.tidemark.replica.RaftEvents;
-import java.io.IOException;
 import java.lang.reflect.Proxy;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -199,9 +199,10 @@ class MisroutedPeerTest {
         });
   }
 
-  private PortForward redirect(LocalNode stopped, LocalNode target) throws IOException {
+  private PortForward redirect(LocalNode stopped, LocalNode target) {
     stopped.close();
-    PortForward forward = new PortForward(stopped.config.raft(), target.config.raft());
+    PortForward forward =
+        new PortForward(stopped.config.raft().port(), target.config.raft().port());
     open.add(forward);
     return forward;
   }

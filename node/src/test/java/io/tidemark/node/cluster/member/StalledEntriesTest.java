@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.tidemark.core.command.Entry;
 import io.tidemark.core.command.Envelope;
 import io.tidemark.core.incarnation.IncarnationCommand;
+import io.tidemark.network.PortForward;
 import io.tidemark.node.config.HostPort;
 import io.tidemark.node.config.NodeConfig;
 import io.tidemark.node.config.NodeConfigs;
@@ -76,7 +77,7 @@ final class StalledEntriesTest {
     }
   }
 
-  private PortForward forwardTo(LocalNode node, Lost lost) throws IOException {
+  private PortForward forwardTo(LocalNode node, Lost lost) {
     NodeConfig direct = node.config;
     HostPort hidden = new HostPort("127.0.0.1", TestPorts.next());
     node.config =
@@ -88,8 +89,8 @@ final class StalledEntriesTest {
             direct.peers(),
             null);
     return new PortForward(
-        direct.raft(),
-        hidden,
+        direct.raft().port(),
+        hidden.port(),
         () -> {
           AtomicBoolean marked = new AtomicBoolean();
           return new PortForward.Filters(
