@@ -5,6 +5,7 @@ import static com.tngtech.archunit.base.DescribedPredicate.not;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.type;
+import static com.tngtech.archunit.core.domain.properties.HasName.Predicates.nameMatching;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -232,6 +233,20 @@ final class LayeringTest {
           .should()
           .dependOnClassesThat()
           .resideInAPackage(LMDB);
+
+  /** Limits what an upgrade of Ratis can affect. */
+  @ArchTest
+  static final ArchRule theRestOfAReplicaUsesOnlyValueTypesOfRatis =
+      noClasses()
+          .that()
+          .resideInAPackage("io.tidemark.replica..")
+          .and()
+          .resideOutsideOfPackages("io.tidemark.replica.ratis", "io.tidemark.replica.disk")
+          .should()
+          .dependOnClassesThat(
+              resideInAPackage(RAFT)
+                  .and(not(resideInAnyPackage("..proto", "..protobuf")))
+                  .and(not(nameMatching(".*\\.(TermIndex|FileInfo|\\w*SnapshotInfo)"))));
 
   @ArchTest
   static final ArchRule portsDoNotDependOnRaft =

@@ -14,7 +14,7 @@ import io.tidemark.node.cluster.process.ClockReports;
 import io.tidemark.node.cluster.process.OwnIncarnation;
 import io.tidemark.node.issue.IdGenerators;
 import io.tidemark.node.issuer.feed.StateChange;
-import io.tidemark.replica.AppliedListener;
+import io.tidemark.replica.apply.AppliedListener;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

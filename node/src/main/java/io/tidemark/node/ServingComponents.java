@@ -70,7 +70,7 @@ import io.tidemark.node.service.IdIssuing.BlockingRunner;
 import io.tidemark.node.service.IssueRequest;
 import io.tidemark.node.service.IssuedIds;
 import io.tidemark.node.support.outbound.OutboundTrust;
-import io.tidemark.replica.Trial;
+import io.tidemark.replica.apply.Trial;
 import java.security.SecureRandom;
 import java.time.InstantSource;
 import java.util.Optional;

@@ -3,7 +3,7 @@ package io.tidemark.archive;
 import io.tidemark.core.command.Reply;
 import io.tidemark.core.value.ClusterSecret;
 import io.tidemark.core.value.Sha256;
-import io.tidemark.replica.AppliedEntry;
+import io.tidemark.replica.apply.AppliedEntry;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;

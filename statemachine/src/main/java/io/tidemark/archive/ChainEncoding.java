@@ -2,7 +2,7 @@ package io.tidemark.archive;
 
 import io.tidemark.core.value.LogPosition;
 import io.tidemark.core.value.Sha256;
-import io.tidemark.replica.AppliedEntry;
+import io.tidemark.replica.apply.AppliedEntry;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;

@@ -7,6 +7,7 @@ import io.tidemark.core.value.LogPosition;
 import io.tidemark.crypto.MasterKey;
 import io.tidemark.crypto.MissingKeyException;
 import io.tidemark.replica.disk.SnapshotStorage;
+import io.tidemark.replica.live.FaultLatch;
 import io.tidemark.snapshot.BrokenSnapshotException;
 import io.tidemark.snapshot.LogicalBackup;
 import io.tidemark.snapshot.SnapshotExport;

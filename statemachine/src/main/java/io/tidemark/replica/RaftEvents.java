@@ -1,16 +1,15 @@
 package io.tidemark.replica;
 
 import io.tidemark.core.value.NodeName;
+import io.tidemark.replica.snapshot.SnapshotEvents;
 import io.tidemark.replica.transfer.TransferEvents;
-import io.tidemark.snapshot.SnapshotSummary;
-import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Port: is notified of events of this Raft member. It is called on Ratis threads, some of which
  * hold Ratis locks, so it must not block or call the server.
  */
-public interface RaftEvents extends TransferEvents {
+public interface RaftEvents extends SnapshotEvents, TransferEvents {
 
   /** An observer that ignores everything. */
   RaftEvents NONE = new RaftEvents() {};
@@ -19,27 +18,18 @@ public interface RaftEvents extends TransferEvents {
    * The leader that this node knows has changed.
    *
    * @param leader null if this node has just lost its leadership, or has seen no leader for longer
-   *     than {@link RaftSettings#NO_LEADER_MILLIS}
+   *     than {@code RaftSettings.NO_LEADER_MILLIS}
    */
   default void leaderChanged(@Nullable NodeName leader) {}
 
   /**
-   * This node is the leader, and the follower has not responded for {@link
-   * RaftSettings#SLOW_MILLIS}.
+   * This node is the leader, and the follower has not responded for {@code
+   * RaftSettings.SLOW_MILLIS}.
    */
   default void followerSlow(NodeName follower) {}
 
   /** A peer request, sent or received by this node, reached another node than its addressee. */
   default void peerMismatch() {}
-
-  /** A snapshot is durable and verified, so the log before it may be purged. */
-  default void snapshotTaken(SnapshotSummary snapshot) {}
-
-  /**
-   * A snapshot could not be taken. The node keeps running, and the log grows until a later attempt
-   * succeeds.
-   */
-  default void snapshotFailed(IOException reason) {}
 
   /** A snapshot from the leader was rejected and discarded. The leader sends it again. */
   default void snapshotRefused(RuntimeException reason) {}

@@ -5,6 +5,8 @@ import io.tidemark.core.value.LogPosition;
 import io.tidemark.replica.disk.DurabilityMarkerFile;
 import io.tidemark.replica.disk.RaftFiles;
 import io.tidemark.replica.disk.StoredConfiguration;
+import io.tidemark.replica.live.FaultLatch;
+import io.tidemark.replica.snapshot.SnapshotWriter;
 import java.io.IOException;
 
 /** Makes Ratis' files durable where Ratis doesn't, and halts the node if that fails. */

@@ -1,12 +1,16 @@
 package io.tidemark.replica;
 
 import io.tidemark.core.archive.ArchiveRecord;
+import io.tidemark.core.encryption.WrappedKey;
 import io.tidemark.core.fault.Fault;
 import io.tidemark.core.state.ClusterRecord;
 import io.tidemark.core.state.View;
 import io.tidemark.core.value.FeatureLevel;
 import io.tidemark.core.value.LogPosition;
 import io.tidemark.crypto.MasterKeys;
+import io.tidemark.replica.apply.AppliedListener;
+import io.tidemark.replica.apply.ConflictHalt;
+import io.tidemark.replica.apply.EntryApplier;
 import io.tidemark.replica.disk.CorruptionMarker;
 import io.tidemark.replica.disk.DivergenceMarker;
 import io.tidemark.replica.disk.DurabilityMarker;
@@ -16,9 +20,18 @@ import io.tidemark.replica.disk.ReplicaDirectory;
 import io.tidemark.replica.disk.SkippedEntries;
 import io.tidemark.replica.disk.SnapshotStorage;
 import io.tidemark.replica.disk.StartCheck;
+import io.tidemark.replica.live.FaultLatch;
+import io.tidemark.replica.live.LiveStore;
+import io.tidemark.replica.live.ReplicaKeys;
+import io.tidemark.replica.live.StoreFactory;
+import io.tidemark.replica.snapshot.SnapshotBounds;
+import io.tidemark.replica.snapshot.SnapshotLoader;
+import io.tidemark.replica.snapshot.SnapshotSchedule;
+import io.tidemark.replica.snapshot.SnapshotWriter;
 import io.tidemark.replica.transfer.CheckpointReceiver;
 import io.tidemark.replica.transfer.CheckpointSender;
 import io.tidemark.snapshot.BrokenSnapshotException;
+import io.tidemark.snapshot.LogicalBackup;
 import io.tidemark.snapshot.SnapshotFile;
 import io.tidemark.store.StoreFailedException;
 import java.io.IOException;
@@ -44,7 +57,7 @@ import org.slf4j.LoggerFactory;
  * <p>One thread at a time starts, applies and loads. Any thread may read, or prepare a snapshot
  * installation.
  */
-final class Replica {
+public final class Replica {
 
   private static final Logger LOG = LoggerFactory.getLogger(Replica.class);
 
@@ -69,14 +82,31 @@ final class Replica {
   private boolean migrationChecked;
 
   /** The state that is available once Ratis has opened its storage. */
-  record Opened(
+  private record Opened(
       String clusterId,
       RaftFileSync fileSync,
       DurabilityMarkerFile markerFile,
       SkippedEntries skips,
-      DataKeyChange keyChange) {}
+      DataKeyChange keyChange)
+      implements EntryApplier.ReplicaFiles {
 
-  Replica(
+    @Override
+    public void keyApplied(@Nullable WrappedKey entryKey) {
+      keyChange.applied(entryKey);
+    }
+
+    @Override
+    public void advanced(LogPosition position) {
+      keyChange.advanced(position);
+    }
+
+    @Override
+    public void confirmConfiguration(LogPosition position) {
+      fileSync.confirmConfiguration(position);
+    }
+  }
+
+  public Replica(
       ReplicaDirectory directory,
       StoreFactory stores,
       MasterKeys masters,
@@ -116,7 +146,7 @@ final class Replica {
    *
    * @throws IOException after halting the node
    */
-  void start(String clusterId, RaftFiles raft) throws IOException {
+  public void start(String clusterId, RaftFiles raft) throws IOException {
     faults.load(
         () -> {
           directory.create();
@@ -151,7 +181,7 @@ final class Replica {
    * @param loading whether Ratis considers the previous snapshot to be still loading
    * @throws RuntimeException if the snapshot is invalid, or the previous one is still loading
    */
-  void beginInstall(boolean loading) {
+  public void beginInstall(boolean loading) {
     try {
       snapshots.beginInstall(loading);
     } catch (RuntimeException e) {
@@ -169,7 +199,7 @@ final class Replica {
    *
    * @throws IOException after halting the node
    */
-  void endInstall() throws IOException {
+  public void endInstall() throws IOException {
     faults.load(
         () -> {
           snapshots.endInstall();
@@ -183,7 +213,7 @@ final class Replica {
   }
 
   /** Allows the next installation, after this one was loaded or abandoned. */
-  void finishInstall() {
+  public void finishInstall() {
     snapshots.finishInstall();
     writer.deleteUnusedFilesSoon();
   }
@@ -194,7 +224,7 @@ final class Replica {
    * @return the index up to which the log may be purged, if a snapshot finished since the last
    *     call; {@link SnapshotSchedule#NO_SNAPSHOT} if none did, or if the whole log must be kept
    */
-  long snapshot() {
+  public long snapshot() {
     faults.requireHealthy();
     if (!migrationChecked && live.read(View::cluster).featureLevel() >= FeatureLevel.CHECKPOINTS) {
       migrationChecked = true;
@@ -217,16 +247,16 @@ final class Replica {
    *
    * @return a future of the newest snapshot's position
    */
-  CompletableFuture<LogPosition> takeSnapshotNow() {
+  public CompletableFuture<LogPosition> takeSnapshotNow() {
     faults.requireHealthy();
     return writer.takeNow(opened().markerFile());
   }
 
-  long snapshotProgress() {
+  public long snapshotProgress() {
     return writer.progress();
   }
 
-  <R> R read(Function<? super View, R> query) {
+  public <R> R read(Function<? super View, R> query) {
     try {
       return live.read(query);
     } catch (StoreFailedException e) {
@@ -235,7 +265,7 @@ final class Replica {
   }
 
   /** Returns the position of the last applied entry. */
-  LogPosition applied() {
+  public LogPosition applied() {
     return applier.applied();
   }
 
@@ -244,31 +274,50 @@ final class Replica {
     scrubber.scrub();
   }
 
-  EntryApplier applier() {
+  public EntryApplier applier() {
     return applier;
   }
 
-  RaftFileSync fileSync() {
-    return opened().fileSync();
+  /** Makes new log segments durable before their contents are acknowledged. */
+  public void syncSegments() {
+    opened().fileSync().syncSegments();
   }
 
-  ReplicaKeys keys() {
+  /** Notes that the log is about to be truncated from this index. */
+  public void replaceFrom(long index) {
+    opened().fileSync().replaceFrom(index);
+  }
+
+  /** Opens a backup of everything applied so far, with temporary files in {@code work}. */
+  public LogicalBackup openBackup(Path work) throws IOException {
+    return PinnedBackup.open(this, work, faults);
+  }
+
+  public ReplicaKeys keys() {
     return keys;
   }
 
-  DataKeyChange keyChange() {
+  public DataKeyStatus keyStatus() {
+    return keyChange().status();
+  }
+
+  public DataKeyStatus.Need advanceKeyChange() {
+    return keyChange().advance();
+  }
+
+  private DataKeyChange keyChange() {
     return opened().keyChange();
   }
 
-  CheckpointSender sender() {
+  public CheckpointSender sender() {
     return sender;
   }
 
-  CheckpointReceiver receiver() {
+  public CheckpointReceiver receiver() {
     return receiver;
   }
 
-  SnapshotStorage snapshots() {
+  public SnapshotStorage snapshots() {
     return snapshots;
   }
 
@@ -276,7 +325,7 @@ final class Replica {
    * Closes the replica. Unless it was halted, records the applied position in the durability
    * marker.
    */
-  void close() throws IOException {
+  public void close() throws IOException {
     receiver.close();
     scrubber.close();
     writer.close();

@@ -12,6 +12,8 @@ import io.tidemark.replica.disk.DurabilityMarkerFile;
 import io.tidemark.replica.disk.DurableFiles;
 import io.tidemark.replica.disk.ReplicaDirectory;
 import io.tidemark.replica.disk.SnapshotStorage;
+import io.tidemark.replica.live.StoreFactory;
+import io.tidemark.replica.snapshot.SnapshotWriter;
 import io.tidemark.snapshot.Progress;
 import io.tidemark.snapshot.SnapshotExport;
 import io.tidemark.snapshot.SnapshotFile;

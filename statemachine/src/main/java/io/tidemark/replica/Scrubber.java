@@ -5,6 +5,8 @@ import io.tidemark.core.tenant.PurgeRules;
 import io.tidemark.core.value.TenantId;
 import io.tidemark.replica.disk.CorruptionMarker;
 import io.tidemark.replica.disk.SnapshotStorage;
+import io.tidemark.replica.live.FaultLatch;
+import io.tidemark.replica.live.LiveStore;
 import io.tidemark.snapshot.BrokenSnapshotException;
 import io.tidemark.snapshot.Manifest;
 import io.tidemark.store.HybridStore;

@@ -5,6 +5,8 @@ import io.tidemark.core.state.ClusterRecord;
 import io.tidemark.core.value.LogPosition;
 import io.tidemark.core.value.NodeName;
 import io.tidemark.crypto.MasterKeys;
+import io.tidemark.replica.apply.AppliedEntry;
+import io.tidemark.replica.apply.LogReplay;
 import io.tidemark.replica.disk.DamagedLogException;
 import io.tidemark.replica.disk.DivergenceMarker;
 import io.tidemark.replica.disk.DurabilityMarker;
@@ -13,6 +15,7 @@ import io.tidemark.replica.disk.LogSegment;
 import io.tidemark.replica.disk.ReplicaDirectory;
 import io.tidemark.replica.disk.SkippedEntries;
 import io.tidemark.replica.disk.SnapshotStorage;
+import io.tidemark.replica.disk.StoredConfiguration;
 import io.tidemark.replica.disk.StoredLog;
 import io.tidemark.replica.disk.StoredTerm;
 import io.tidemark.snapshot.BrokenSnapshotException;
@@ -214,7 +217,7 @@ public final class StoppedReplica {
         // Until a joint configuration ends, its former voters count too.
         soleVoter =
             (soleVoter || configuration.getOldPeersCount() == 0)
-                && PendingConfigurations.membersOf(configuration).voters().equals(self);
+                && StoredConfiguration.membersOf(configuration).voters().equals(self);
       }
       if (soleVoter || last.equals(applied)) {
         confirmedIndex = last.index();

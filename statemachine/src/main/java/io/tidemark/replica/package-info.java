@@ -1,8 +1,10 @@
 /**
- * Connects the replicated state to Raft. {@link io.tidemark.replica.ReplicaStateMachine} rebuilds
- * the state from snapshot and log at every startup, applies committed entries, and takes and
- * installs snapshots. {@code docs/internals/ratis-and-lmdb.md} lists what Apache Ratis leaves to
- * its users, and the remaining limitations.
+ * One member's copy of the replicated state. {@link io.tidemark.replica.Replica} wires the
+ * subpackages, and rebuilds the state from snapshot and log at every startup. The other classes
+ * work on a replica as a whole: they back it up, restore it, scrub it or change its key.
+ *
+ * <p>{@code ratis} drives this package, which uses {@code apply}, {@code snapshot}, {@code live},
+ * {@code transfer} and {@code disk}. Each of those uses only the ones after it.
  */
 @NullMarked
 package io.tidemark.replica;

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.tidemark.core.value.LogPosition;
 import io.tidemark.core.value.Sha256;
-import io.tidemark.replica.AppliedEntry;
+import io.tidemark.replica.apply.AppliedEntry;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;

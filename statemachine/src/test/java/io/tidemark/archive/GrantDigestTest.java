@@ -18,7 +18,7 @@ import io.tidemark.core.value.TimeWindow;
 import io.tidemark.crypto.DataKey;
 import io.tidemark.crypto.EncryptedEntry;
 import io.tidemark.crypto.MasterKey;
-import io.tidemark.replica.AppliedEntry;
+import io.tidemark.replica.apply.AppliedEntry;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;

@@ -3,29 +3,30 @@ package io.tidemark.replica;
 import io.tidemark.core.state.Store;
 import io.tidemark.core.state.Tables;
 import io.tidemark.core.state.View;
+import io.tidemark.replica.ratis.TestCluster;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** A store that fails or stalls on demand. */
-final class FailingStore implements Store {
+public final class FailingStore implements Store {
 
   private final Store store;
   private volatile @Nullable RuntimeException failure;
   private volatile CountDownLatch stall = new CountDownLatch(0);
 
-  FailingStore(Store store) {
+  public FailingStore(Store store) {
     this.store = store;
   }
 
   /** Every later write fails. */
-  void failWith(RuntimeException exception) {
+  public void failWith(RuntimeException exception) {
     failure = exception;
   }
 
   /** New snapshots block until the latch is released. */
-  void stallSnapshots(CountDownLatch latch) {
+  public void stallSnapshots(CountDownLatch latch) {
     stall = latch;
   }
 

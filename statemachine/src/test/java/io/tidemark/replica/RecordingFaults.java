@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 /** Records faults and, unlike the real handler, returns. */
-final class RecordingFaults implements FaultHandler {
+public final class RecordingFaults implements FaultHandler {
 
   private final List<Fault> faults = new CopyOnWriteArrayList<>();
 
@@ -15,11 +15,11 @@ final class RecordingFaults implements FaultHandler {
     faults.add(fault);
   }
 
-  List<Fault> all() {
+  public List<Fault> all() {
     return List.copyOf(faults);
   }
 
-  List<Fault.Cause> causes() {
+  public List<Fault.Cause> causes() {
     return faults.stream().map(Fault::cause).toList();
   }
 }

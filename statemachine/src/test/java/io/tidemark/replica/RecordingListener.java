@@ -6,6 +6,8 @@ import io.tidemark.core.state.ClusterRecord;
 import io.tidemark.core.value.LogPosition;
 import io.tidemark.core.value.Membership;
 import io.tidemark.core.value.NodeName;
+import io.tidemark.replica.apply.AppliedEntry;
+import io.tidemark.replica.apply.AppliedListener;
 import io.tidemark.snapshot.SnapshotSummary;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -18,7 +20,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Records what a replica reports. */
-final class RecordingListener implements AppliedListener, RaftEvents {
+public final class RecordingListener implements AppliedListener, RaftEvents {
 
   private final List<LogPosition> applied = new CopyOnWriteArrayList<>();
   private final List<Supplier<AppliedEntry>> logged =
@@ -33,12 +35,12 @@ final class RecordingListener implements AppliedListener, RaftEvents {
   private volatile Consumer<LogPosition> whileAdvanced = position -> {};
 
   /** Runs while an applied entry is being reported. */
-  void whileReported(Runnable action) {
+  public void whileReported(Runnable action) {
     whileReported = action;
   }
 
   /** Runs while a position is being reported. */
-  void whileAdvanced(Consumer<LogPosition> action) {
+  public void whileAdvanced(Consumer<LogPosition> action) {
     whileAdvanced = action;
   }
 
@@ -54,7 +56,7 @@ final class RecordingListener implements AppliedListener, RaftEvents {
   }
 
   /** All applied entries, in callback order. */
-  List<AppliedEntry> entries() {
+  public List<AppliedEntry> entries() {
     return List.copyOf(logged).stream().map(Supplier::get).toList();
   }
 
@@ -93,17 +95,17 @@ final class RecordingListener implements AppliedListener, RaftEvents {
     refusedSnapshots.incrementAndGet();
   }
 
-  int refusedSnapshots() {
+  public int refusedSnapshots() {
     return refusedSnapshots.get();
   }
 
   /** The positions of the applied entries that had commands, in callback order. */
-  List<LogPosition> applied() {
+  public List<LogPosition> applied() {
     return List.copyOf(applied);
   }
 
   /** The states that were installed. */
-  List<ClusterRecord> replaced() {
+  public List<ClusterRecord> replaced() {
     return List.copyOf(replaced);
   }
 
@@ -113,11 +115,11 @@ final class RecordingListener implements AppliedListener, RaftEvents {
   }
 
   /** The reported leaders. An empty name means that there was no leader. */
-  List<String> leaders() {
+  public List<String> leaders() {
     return List.copyOf(leaders);
   }
 
-  List<Long> snapshots() {
+  public List<Long> snapshots() {
     return List.copyOf(snapshots);
   }
 

@@ -20,12 +20,19 @@ import io.tidemark.core.value.Membership;
 import io.tidemark.core.value.NodeName;
 import io.tidemark.crypto.MasterKeys;
 import io.tidemark.encoding.EntryEncoding;
+import io.tidemark.replica.apply.AppliedEntry;
+import io.tidemark.replica.apply.EntryReplay;
 import io.tidemark.replica.disk.DurabilityMarker;
 import io.tidemark.replica.disk.DurabilityMarkerFile;
 import io.tidemark.replica.disk.DurableFiles;
 import io.tidemark.replica.disk.RaftFiles;
 import io.tidemark.replica.disk.ReplicaDirectory;
 import io.tidemark.replica.disk.SkippedEntries;
+import io.tidemark.replica.live.FaultLatch;
+import io.tidemark.replica.ratis.Proposal;
+import io.tidemark.replica.ratis.TestCluster;
+import io.tidemark.replica.snapshot.SnapshotBounds;
+import io.tidemark.replica.snapshot.SnapshotSchedule;
 import io.tidemark.snapshot.StateHash;
 import io.tidemark.store.MemoryStore;
 import java.io.IOException;
@@ -273,14 +280,14 @@ class ReplicaTest {
   @Test
   void aSegmentsDirectoryEntryIsFsyncedOnceBeforeItsEntriesAreAcknowledged() throws Exception {
     Path current = storage.getStorageDir().getCurrentDir().toPath();
-    replica.fileSync().syncSegments();
+    replica.syncSegments();
     fsynced.clear();
     Path open = Files.createFile(current.resolve("log_inprogress_0"));
-    replica.fileSync().syncSegments();
-    replica.fileSync().syncSegments();
+    replica.syncSegments();
+    replica.syncSegments();
     assertEquals(List.of(current), fsynced);
     Files.move(open, current.resolve("log_0-9"));
-    replica.fileSync().syncSegments();
+    replica.syncSegments();
     assertEquals(List.of(current, current), fsynced);
   }
 
@@ -288,20 +295,20 @@ class ReplicaTest {
   void aSegmentThatReplacesOneOfTheSameNameIsFsyncedToo() throws Exception {
     Path current = storage.getStorageDir().getCurrentDir().toPath();
     Path open = Files.createFile(current.resolve("log_inprogress_10"));
-    replica.fileSync().syncSegments();
-    replica.fileSync().replaceFrom(10);
-    replica.fileSync().syncSegments();
+    replica.syncSegments();
+    replica.replaceFrom(10);
+    replica.syncSegments();
     Files.delete(open);
     Files.createFile(open);
     fsynced.clear();
-    replica.fileSync().syncSegments();
+    replica.syncSegments();
     assertEquals(List.of(current), fsynced);
   }
 
   @Test
   void aFailedDirectoryFsyncHalts() {
     diskFails = true;
-    assertThrows(IllegalStateException.class, replica.fileSync()::syncSegments);
+    assertThrows(IllegalStateException.class, replica::syncSegments);
     assertEquals(List.of(Fault.Cause.LOG_FAILED), faults.causes());
   }
 

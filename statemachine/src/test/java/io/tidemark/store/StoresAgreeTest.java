@@ -54,7 +54,7 @@ import io.tidemark.crypto.DataKey;
 import io.tidemark.crypto.MasterKey;
 import io.tidemark.encoding.EntryEncoding;
 import io.tidemark.encoding.ReplyEncoding;
-import io.tidemark.replica.Trial;
+import io.tidemark.replica.apply.Trial;
 import io.tidemark.snapshot.StateHash;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -22,7 +22,7 @@ import io.tidemark.core.value.TimeWindow;
 import io.tidemark.node.issue.TestingNode;
 import io.tidemark.node.service.request.Problem;
 import io.tidemark.node.service.request.RequestContext;
-import io.tidemark.replica.Trial;
+import io.tidemark.replica.apply.Trial;
 import io.tidemark.snapshot.StateHash;
 import java.util.ArrayList;
 import java.util.List;

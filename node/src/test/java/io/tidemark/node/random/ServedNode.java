@@ -72,7 +72,7 @@ import io.tidemark.node.service.IssuedIds;
 import io.tidemark.node.service.request.Problem;
 import io.tidemark.node.service.request.Result;
 import io.tidemark.node.support.schedule.TestingScheduler;
-import io.tidemark.replica.Trial;
+import io.tidemark.replica.apply.Trial;
 import java.security.NoSuchAlgorithmException;
 import java.security.SecureRandom;
 import java.util.Optional;

@@ -1,8 +1,12 @@
 package io.tidemark.replica.disk;
 
+import io.tidemark.core.value.Membership;
+import io.tidemark.core.value.NodeName;
 import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 import java.util.zip.CRC32C;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
@@ -33,6 +37,22 @@ public record StoredConfiguration(long index, String checksum) {
         .sorted()
         .forEach(line -> crc.update(line.getBytes(StandardCharsets.UTF_8)));
     return new StoredConfiguration(entry.getIndex(), "%08x".formatted(crc.getValue()));
+  }
+
+  /** Returns the voters and listeners of a configuration, with their addresses. */
+  public static Membership membersOf(RaftConfigurationProto configuration) {
+    SortedMap<NodeName, String> voters = addresses(configuration.getPeersList());
+    SortedMap<NodeName, String> listeners = addresses(configuration.getListenersList());
+    SortedMap<NodeName, String> all = new TreeMap<>(voters);
+    all.putAll(listeners);
+    return Membership.of(voters.keySet(), listeners.keySet(), all);
+  }
+
+  private static SortedMap<NodeName, String> addresses(List<RaftPeerProto> peers) {
+    SortedMap<NodeName, String> addresses = new TreeMap<>();
+    peers.forEach(
+        peer -> addresses.put(new NodeName(peer.getId().toStringUtf8()), peer.getAddress()));
+    return addresses;
   }
 
   /** Returns this configuration if it has the index, or else one with an unknown checksum. */

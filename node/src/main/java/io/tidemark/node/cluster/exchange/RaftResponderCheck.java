@@ -1,6 +1,6 @@
 package io.tidemark.node.cluster.exchange;
 
-import io.tidemark.replica.AppendStreams;
+import io.tidemark.replica.ratis.AppendStreams;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;

@@ -3,7 +3,7 @@ package io.tidemark.node.cluster.health;
 import io.tidemark.core.value.NodeName;
 import io.tidemark.node.cluster.peer.LinkState;
 import io.tidemark.node.cluster.peer.MemberHealth;
-import io.tidemark.replica.AppendStreams;
+import io.tidemark.replica.ratis.AppendStreams;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;

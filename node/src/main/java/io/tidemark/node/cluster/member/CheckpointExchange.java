@@ -8,7 +8,7 @@ import io.tidemark.node.cluster.exchange.ReadCheckpoint;
 import io.tidemark.node.cluster.start.AddressBook;
 import io.tidemark.node.config.HostPort;
 import io.tidemark.node.support.schedule.BlockingIo;
-import io.tidemark.replica.ReplicaStateMachine;
+import io.tidemark.replica.ratis.ReplicaStateMachine;
 import io.tidemark.replica.transfer.CheckpointOffers;
 import io.tidemark.replica.transfer.CheckpointSource;
 import io.tidemark.replica.transfer.DownloadProgress;

@@ -7,7 +7,7 @@ import io.tidemark.node.cluster.start.AddressBook;
 import io.tidemark.node.cluster.watch.ConnectionWatch;
 import io.tidemark.node.cluster.watch.MajorityWatch;
 import io.tidemark.node.config.HostPort;
-import io.tidemark.replica.KnownCommits;
+import io.tidemark.replica.ratis.KnownCommits;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collection;

@@ -7,7 +7,7 @@ import io.tidemark.node.cluster.peer.Peers;
 import io.tidemark.node.log.ReplicatedLog;
 import io.tidemark.node.log.StateReader;
 import io.tidemark.node.recovery.archive.ArchiveControl;
-import io.tidemark.replica.ReplicaStateMachine;
+import io.tidemark.replica.ratis.ReplicaStateMachine;
 import io.tidemark.snapshot.LogicalBackup;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -4,9 +4,9 @@ import io.tidemark.core.fault.FaultHandler;
 import io.tidemark.crypto.MasterKeys;
 import io.tidemark.node.cluster.peer.DrainControl;
 import io.tidemark.node.cluster.start.SelfReport;
-import io.tidemark.replica.AppliedListener;
 import io.tidemark.replica.RaftEvents;
-import io.tidemark.replica.StoreFactory;
+import io.tidemark.replica.apply.AppliedListener;
+import io.tidemark.replica.live.StoreFactory;
 import java.util.function.LongSupplier;
 import java.util.random.RandomGenerator;
 

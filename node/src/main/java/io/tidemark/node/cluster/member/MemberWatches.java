@@ -19,7 +19,7 @@ import io.tidemark.node.config.Limit;
 import io.tidemark.node.config.identity.StartRefusedException;
 import io.tidemark.node.recovery.archive.Archiver;
 import io.tidemark.node.support.schedule.Recurring;
-import io.tidemark.replica.ReplicaStateMachine;
+import io.tidemark.replica.ratis.ReplicaStateMachine;
 import java.time.InstantSource;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;

@@ -1,7 +1,7 @@
 package io.tidemark.node.cluster.member;
 
 import io.tidemark.node.cluster.exchange.PeerIdentity;
-import io.tidemark.replica.PeerRoutes;
+import io.tidemark.replica.ratis.PeerRoutes;
 import java.io.IOException;
 import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
 import org.apache.ratis.protocol.RaftGroupId;

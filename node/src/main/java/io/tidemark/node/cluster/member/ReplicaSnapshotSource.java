@@ -1,7 +1,7 @@
 package io.tidemark.node.cluster.member;
 
 import io.tidemark.core.value.LogPosition;
-import io.tidemark.replica.ReplicaStateMachine;
+import io.tidemark.replica.ratis.ReplicaStateMachine;
 import java.util.concurrent.CompletableFuture;
 
 /** Takes on-demand snapshots from the replica's state machine. */

@@ -6,8 +6,8 @@ import io.tidemark.core.state.ClusterRecord;
 import io.tidemark.core.value.LogPosition;
 import io.tidemark.node.cluster.read.AppliedWaits;
 import io.tidemark.node.recovery.archive.ArchiveFeed;
-import io.tidemark.replica.AppliedEntry;
-import io.tidemark.replica.AppliedListener;
+import io.tidemark.replica.apply.AppliedEntry;
+import io.tidemark.replica.apply.AppliedListener;
 import java.util.List;
 import java.util.function.Supplier;
 

@@ -2,7 +2,7 @@ package io.tidemark.node.cluster.process;
 
 import io.tidemark.core.state.Store;
 import io.tidemark.crypto.DataKey;
-import io.tidemark.replica.StoreFactory;
+import io.tidemark.replica.live.StoreFactory;
 import io.tidemark.store.HistoryTotals;
 import io.tidemark.store.HybridStore;
 import java.nio.file.Path;

@@ -8,7 +8,7 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.tidemark.core.value.NodeName;
 import io.tidemark.node.config.HostPort;
 import io.tidemark.node.config.identity.DurableFile;
-import io.tidemark.replica.PeerRoutes;
+import io.tidemark.replica.ratis.PeerRoutes;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;

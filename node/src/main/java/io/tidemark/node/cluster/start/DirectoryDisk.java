@@ -3,7 +3,7 @@ package io.tidemark.node.cluster.start;
 import io.tidemark.node.cluster.formation.FormationDisk;
 import io.tidemark.node.config.identity.DataDirectory;
 import io.tidemark.node.config.identity.Identity;
-import io.tidemark.replica.RaftSettings;
+import io.tidemark.replica.ratis.RaftSettings;
 import java.io.IOException;
 import java.util.Optional;
 

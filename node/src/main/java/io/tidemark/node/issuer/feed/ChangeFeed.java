@@ -13,7 +13,7 @@ import io.tidemark.core.state.ClusterRecord;
 import io.tidemark.core.value.LogPosition;
 import io.tidemark.core.value.NamespaceKey;
 import io.tidemark.core.value.TenantId;
-import io.tidemark.replica.AppliedListener;
+import io.tidemark.replica.apply.AppliedListener;
 import java.util.ArrayDeque;
 import java.util.HashSet;
 import java.util.List;

@@ -10,7 +10,7 @@ import io.tidemark.encoding.Schema;
 import io.tidemark.encoding.TableEncoding;
 import io.tidemark.node.cluster.member.RaftMember;
 import io.tidemark.node.cluster.member.RaftState;
-import io.tidemark.replica.LogSyncTimer;
+import io.tidemark.replica.ratis.LogSyncTimer;
 import java.time.InstantSource;
 import java.util.function.ToDoubleFunction;
 

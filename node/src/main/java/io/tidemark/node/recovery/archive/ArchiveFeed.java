@@ -13,7 +13,7 @@ import io.tidemark.core.incarnation.IncarnationOutcome;
 import io.tidemark.core.value.ClusterSecret;
 import io.tidemark.core.window.WindowOutcome;
 import io.tidemark.node.log.StateReader;
-import io.tidemark.replica.AppliedEntry;
+import io.tidemark.replica.apply.AppliedEntry;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;

@@ -7,7 +7,7 @@ import io.tidemark.node.config.identity.Identity;
 import io.tidemark.node.config.identity.StartRefusedException;
 import io.tidemark.node.config.identity.StartRefusedException.Kind;
 import io.tidemark.replica.RestoredReplica;
-import io.tidemark.replica.StoreFactory;
+import io.tidemark.replica.live.StoreFactory;
 import io.tidemark.snapshot.SnapshotSource;
 import io.tidemark.snapshot.SnapshotSummary;
 import io.tidemark.store.LmdbStore;

@@ -12,7 +12,7 @@ import io.tidemark.core.state.IdempotencyIndex;
 import io.tidemark.core.value.LogPosition;
 import io.tidemark.node.cluster.peer.HistoryReport.Sample;
 import io.tidemark.node.cluster.peer.HistoryReport.Totals;
-import io.tidemark.replica.AppliedListener;
+import io.tidemark.replica.apply.AppliedListener;
 import io.tidemark.store.HistoryTotals;
 import io.tidemark.store.TableTotals;
 import java.util.List;

@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.tidemark.core.incarnation.IncarnationCommand;
 import io.tidemark.node.cluster.member.LocalCluster;
 import io.tidemark.node.cluster.member.LocalNode;
-import io.tidemark.replica.RaftSettings;
+import io.tidemark.replica.ratis.RaftSettings;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -45,7 +45,7 @@ import io.tidemark.node.log.TestingClock;
 import io.tidemark.node.log.TestingTicker;
 import io.tidemark.node.service.request.RequestContext;
 import io.tidemark.node.support.schedule.TestingScheduler;
-import io.tidemark.replica.AppliedListener;
+import io.tidemark.replica.apply.AppliedListener;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;

@@ -3,7 +3,7 @@ package io.tidemark.node.namespace.mark;
 import io.tidemark.node.cluster.peer.Peers;
 import io.tidemark.node.issue.TestingNode;
 import io.tidemark.node.log.ClientCommands;
-import io.tidemark.replica.Trial;
+import io.tidemark.replica.apply.Trial;
 
 /** Creates the mark service of a testing node. */
 public final class TestingMarks {

@@ -16,7 +16,7 @@ import io.tidemark.node.log.TestingClock;
 import io.tidemark.node.recovery.backup.BackupSource;
 import io.tidemark.node.recovery.backup.BackupWorkspace;
 import io.tidemark.node.support.objectstore.InMemoryStore;
-import io.tidemark.replica.AppliedEntry;
+import io.tidemark.replica.apply.AppliedEntry;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;

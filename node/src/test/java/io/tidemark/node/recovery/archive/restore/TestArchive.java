@@ -42,7 +42,7 @@ import io.tidemark.crypto.EncryptedEntry;
 import io.tidemark.crypto.MasterKey;
 import io.tidemark.encoding.EntryEncoding;
 import io.tidemark.node.support.objectstore.InMemoryStore;
-import io.tidemark.replica.AppliedEntry;
+import io.tidemark.replica.apply.AppliedEntry;
 import io.tidemark.snapshot.Sealing;
 import io.tidemark.snapshot.SnapshotFile;
 import io.tidemark.snapshot.encrypted.BackupKey;

@@ -1,0 +1,110 @@
+package io.tidemark.replica.ratis;
+
+import java.lang.reflect.Field;
+import java.lang.reflect.Method;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicReference;
+import org.apache.ratis.thirdparty.io.grpc.ManagedChannel;
+
+/**
+ * Every member of Ratis that is reached by reflection. All are resolved together, so a version of
+ * Ratis that lacks one stops the node at startup, and not at its first election or move.
+ */
+final class RatisInternals {
+
+  static final Field STORAGE_META_FILE =
+      field(
+          "server.storage.RaftStorageImpl",
+          "metaFile",
+          type("server.storage.RaftStorageImpl$MetaFile"));
+  static final Field META_FILE_REFERENCE =
+      field("server.storage.RaftStorageImpl$MetaFile", "ref", AtomicReference.class);
+  static final Field DIVISION_STATE =
+      field("server.impl.RaftServerImpl", "state", type("server.impl.ServerState"));
+  static final Field DIVISION_ROLE =
+      field("server.impl.RaftServerImpl", "role", type("server.impl.RoleInfo"));
+  static final Field ROLE_TIMER =
+      field("server.impl.RoleInfo", "followerState", AtomicReference.class);
+  static final Field TIMER_STOPPED =
+      field("server.impl.FollowerState", "stopped", CompletableFuture.class);
+  static final Field PROXIES_PEERS = field("util.PeerProxyMap", "peers", Map.class);
+  static final Field PROXIES_RESET_LOCK = field("util.PeerProxyMap", "resetLock", Object.class);
+  static final Field HEARTBEAT_CHANNEL =
+      field("grpc.server.GrpcServerProtocolClient", "hbChannel", ManagedChannel.class);
+
+  static final Method UPDATE_COMMIT_INDEX =
+      method(
+          "server.impl.ServerState",
+          "updateCommitIndex",
+          boolean.class,
+          long.class,
+          long.class,
+          boolean.class);
+  static final Method RESET_CONNECT_BACKOFF =
+      method("grpc.server.GrpcServerProtocolClient", "resetConnectBackoff", void.class);
+  private static final Method RELOAD =
+      method("server.impl.StateMachineUpdater", "reload", void.class);
+
+  private RatisInternals() {}
+
+  /** Initializes this class, which throws a {@link LinkageError} if a member has changed. */
+  static void resolve() {}
+
+  static Object read(Field field, Object owner) {
+    try {
+      return field.get(owner);
+    } catch (IllegalAccessException e) {
+      throw new LinkageError("can't read " + field, e);
+    }
+  }
+
+  /** Returns whether a frame is in the method that loads an installed snapshot. */
+  static boolean isReload(StackTraceElement frame) {
+    return frame.getMethodName().equals(RELOAD.getName())
+        && frame.getClassName().equals(RELOAD.getDeclaringClass().getName());
+  }
+
+  static Field field(String owner, String name, Class<?> expected) {
+    try {
+      Field field = type(owner).getDeclaredField(name);
+      requireType(owner + "." + name, expected, field.getType());
+      field.setAccessible(true);
+      return field;
+    } catch (NoSuchFieldException e) {
+      throw missing(owner + "." + name, e);
+    }
+  }
+
+  static Method method(String owner, String name, Class<?> result, Class<?>... parameters) {
+    try {
+      Method method = type(owner).getDeclaredMethod(name, parameters);
+      requireType(owner + "." + name, result, method.getReturnType());
+      method.setAccessible(true);
+      return method;
+    } catch (NoSuchMethodException e) {
+      throw missing(owner + "." + name, e);
+    }
+  }
+
+  private static Class<?> type(String name) {
+    try {
+      return Class.forName(
+          "org.apache.ratis." + name, false, RatisInternals.class.getClassLoader());
+    } catch (ClassNotFoundException e) {
+      throw missing(name, e);
+    }
+  }
+
+  private static void requireType(String member, Class<?> expected, Class<?> found) {
+    if (!expected.equals(found)) {
+      throw new LinkageError(
+          "in this version of Ratis, %s has type %s instead of %s"
+              .formatted(member, found.getName(), expected.getName()));
+    }
+  }
+
+  private static LinkageError missing(String name, ReflectiveOperationException cause) {
+    return new LinkageError("this version of Ratis has no " + name, cause);
+  }
+}
