@@ -3,6 +3,7 @@ package io.tidemark.tools.cluster;
 import io.tidemark.http.api.archive.ArchiveProgress;
 import io.tidemark.http.api.archive.ArchiveReport;
 import io.tidemark.http.api.cluster.Cluster;
+import io.tidemark.node.recovery.archive.ArchiveStatus;
 import io.tidemark.server.command.ExitCode;
 import io.tidemark.tools.client.ApiCall;
 import io.tidemark.tools.client.ApiResult;
@@ -144,7 +145,13 @@ final class RollingRestartCommand implements Callable<Integer> {
             .filter(report -> "async".equals(report.mode()))
             .map(ArchiveReport::writer)
             .map(ArchiveProgress::error)
+            .filter(error -> !concernsOnlyABase(error))
             .isPresent();
+  }
+
+  /** The leader still writes segments then. In 1.1.0, only the text of the error tells. */
+  private static boolean concernsOnlyABase(String error) {
+    return error.contains(ArchiveStatus.BASE_FAILED) || error.contains(ArchiveStatus.BASE_PENDING);
   }
 
   private int failed(ExitCode exitCode, String line) {

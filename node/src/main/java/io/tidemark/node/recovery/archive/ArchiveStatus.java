@@ -39,6 +39,12 @@ public record ArchiveStatus(
     @Nullable Boolean masterKeysComplete,
     boolean plaintext) {
 
+  /** Part of the {@link #error} if segments are written, but the last base failed. */
+  public static final String BASE_FAILED = "a base was not written";
+
+  /** Part of the {@link #error} if segments are written, but a restore needs a new base. */
+  public static final String BASE_PENDING = "a new base is being written";
+
   /** A complete base backup of the state at a log index. */
   public record Base(long index, long createdMillis, long sizeBytes) {}
 

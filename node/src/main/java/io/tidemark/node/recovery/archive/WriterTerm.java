@@ -239,7 +239,8 @@ final class WriterTerm implements ArchiveWriter.Leader {
             baseError = null;
             return base;
           } catch (IOException | RuntimeException e) {
-            baseError = "a base was not written: " + failed("a base to the archive", e, baseError);
+            baseError =
+                ArchiveStatus.BASE_FAILED + ": " + failed("a base to the archive", e, baseError);
             throw new CompletionException(e);
           } finally {
             upload = null;
@@ -270,7 +271,7 @@ final class WriterTerm implements ArchiveWriter.Leader {
     }
     String damage = damageOf(tail());
     if (damage != null) {
-      return damage + "; " + Objects.requireNonNullElse(baseError, "a new base is being written");
+      return damage + "; " + Objects.requireNonNullElse(baseError, ArchiveStatus.BASE_PENDING);
     }
     ArchiveWriter current = writer;
     return current != null && current.isSlow() ? ReplyGate.SLOW : baseError;
