@@ -142,13 +142,18 @@ public final class PeerHealth {
         .reduce(-1, Math::max);
   }
 
-  /** Returns the share of late responses between this member and the others, in both directions. */
-  synchronized double lateRatio(NodeName self) {
-    int late = lateResponses().values().stream().mapToInt(Integer::intValue).sum();
-    for (MemberHealth report : reports.values()) {
-      late += report.lateResponses().getOrDefault(self.value(), 0);
-    }
-    return late / (2.0 * MemberHealth.RESPONSES * Math.max(1, reports.size()));
+  /** Returns the share of late responses on this member's best link, in both directions. */
+  synchronized double lowestLateRatio(NodeName self) {
+    Map<String, Integer> own = lateResponses();
+    int late =
+        reports.entrySet().stream()
+            .mapToInt(
+                report ->
+                    own.getOrDefault(report.getKey().value(), 0)
+                        + report.getValue().lateResponses().getOrDefault(self.value(), 0))
+            .min()
+            .orElse(0);
+    return late / (2.0 * MemberHealth.RESPONSES);
   }
 
   synchronized Map<String, Integer> lateResponses() {

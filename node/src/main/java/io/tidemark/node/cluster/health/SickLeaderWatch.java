@@ -140,7 +140,7 @@ public final class SickLeaderWatch {
    * A slow disk doesn't delay the roll call, but overload does, and it would follow the leadership.
    */
   private boolean isShortOfCpu() {
-    return peers.lateRatio(raft.self()) >= LATE_RATIO_MAX;
+    return peers.lowestLateRatio(raft.self()) >= LATE_RATIO_MAX;
   }
 
   /** A disk that has just become slow has a long wait, but isn't reported as slow yet. */

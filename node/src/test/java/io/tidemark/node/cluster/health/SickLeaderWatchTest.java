@@ -120,17 +120,27 @@ final class SickLeaderWatchTest {
 
   @Test
   void aLeaderThatAppliesSlowlyHandsOverUnlessItIsOverloaded() {
-    applySlowly(Map.of("n1", 5));
+    applySlowly(5, 5);
     assertActions();
-    applySlowly(Map.of("n1", 1));
+    applySlowly(1, 1);
     assertActions("offer [n2, n3]");
   }
 
-  private void applySlowly(Map<String, Integer> lateResponses) {
+  @Test
+  void oneLateLinkIsNoOverload() {
+    applySlowly(0, 9);
+    assertActions("offer [n2, n3]");
+  }
+
+  private void applySlowly(int lateForN2, int lateForN3) {
     for (int i = 0; i < 20; i++) {
       raft.append();
       raft.commit();
-      followersReport(new MemberHealth(raft.last, true, "", "", 0, lateResponses));
+      for (NodeName follower : raft.followers.keySet()) {
+        int late = follower.value().equals("n2") ? lateForN2 : lateForN3;
+        peers.responded(
+            follower, new MemberHealth(raft.last, true, "", "", 0, Map.of("n1", late)), 1);
+      }
       pass(800);
       raft.commitAndApply();
       watch.poll();
