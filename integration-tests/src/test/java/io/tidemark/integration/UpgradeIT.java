@@ -46,6 +46,7 @@ final class UpgradeIT {
   private final Path previous =
       Path.of(System.getProperty("tidemark.it.previous"), "tidemark").toAbsolutePath();
   private final DocumentHistory history = new DocumentHistory();
+  private final TenantHistory tenants = new TenantHistory();
 
   @AutoClose private final RealCluster cluster = RealCluster.of(3);
   @AutoClose private final RealCluster restored = RealCluster.of(1);
@@ -65,6 +66,7 @@ final class UpgradeIT {
     cluster.putNamespaces();
     awaitDocuments();
     history.write(n1, "old");
+    tenants.write(n1, "old");
     Map<String, String> backedUp = history.documents();
     Path backup = saveBackupWithPreviousVersion();
 
@@ -92,6 +94,8 @@ final class UpgradeIT {
     history.write(n3, "finished");
     history.verify(n3);
     DocumentHistory.verifyDocuments(n1, history.documents());
+    cluster.nodes().forEach(tenants::verify);
+    tenants.suspendAndUndelete(n2);
     Measured.print("upgrade_documents", (double) history.documents().size());
     cluster.killAll();
     restore(backup, backedUp);
@@ -159,6 +163,7 @@ final class UpgradeIT {
     cluster.awaitAllConnected();
     String halfway = cluster.run("upgrade", "status");
     assertTrue(halfway.contains("n1 supports only feature level " + level), halfway);
+    tenants.write(n3, "halfway");
     restart(n2, this::useThisVersion);
     restart(n1, this::useThisVersion);
     cluster.awaitAllConnected();
@@ -167,6 +172,7 @@ final class UpgradeIT {
     assertTrue(status.path("rollback_possible").asBoolean());
     assertEquals(0, status.path("obstacles").size(), status::toString);
     history.write(n1, "held");
+    tenants.write(n1, "held");
   }
 
   /** One node returns with a snapshot that this version wrote, and one replays what it logged. */
@@ -181,6 +187,8 @@ final class UpgradeIT {
     history.write(n2, "rolled-back");
     history.verify(n2);
     history.verify(n3);
+    tenants.write(n2, "rolled-back");
+    cluster.nodes().forEach(tenants::verify);
     restart(n2, this::useThisVersion);
     // One manual voter is enough to hold the level.
     restart(n3, node -> node.launchBy(RealProcess.launcher()));
