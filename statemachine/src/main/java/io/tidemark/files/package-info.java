@@ -1,4 +1,4 @@
-/** Creates files and directories that only their owner can access. */
+/** Writes files durably, and creates files that only their owner can access. */
 @NullMarked
 package io.tidemark.files;
 

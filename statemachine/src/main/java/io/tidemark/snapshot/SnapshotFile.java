@@ -8,6 +8,7 @@ import io.tidemark.core.state.View;
 import io.tidemark.crypto.DataKey;
 import io.tidemark.crypto.MissingKeyException;
 import io.tidemark.encoding.Schema;
+import io.tidemark.files.DurableFiles;
 import io.tidemark.snapshot.SnapshotInput.Extent;
 import io.tidemark.store.HybridStore;
 import java.io.DataInputStream;
@@ -15,12 +16,10 @@ import java.io.EOFException;
 import java.io.IOException;
 import java.io.UTFDataFormatException;
 import java.io.UncheckedIOException;
-import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -74,7 +73,7 @@ public final class SnapshotFile {
     try {
       SnapshotSummary summary = SnapshotOutput.write(content, temporary, sealing);
       Files.move(temporary, absolute, StandardCopyOption.ATOMIC_MOVE);
-      syncDirectoryOf(absolute);
+      DurableFiles.fsyncParent(absolute);
       return summary;
     } catch (IOException e) {
       throw new UncheckedIOException(
@@ -259,16 +258,6 @@ public final class SnapshotFile {
     } catch (IOException e) {
       throw new UncheckedIOException(
           "snapshot %s can't be read: %s".formatted(file, e.getMessage()), e);
-    }
-  }
-
-  private static void syncDirectoryOf(Path file) throws IOException {
-    Path directory = file.getParent();
-    if (directory == null) {
-      throw new IllegalArgumentException(file + " has no directory");
-    }
-    try (FileChannel channel = FileChannel.open(directory, StandardOpenOption.READ)) {
-      channel.force(true);
     }
   }
 }

@@ -3,13 +3,13 @@ package io.tidemark.snapshot;
 import io.tidemark.core.state.TableId;
 import io.tidemark.crypto.DataKey;
 import io.tidemark.encoding.Schema;
+import io.tidemark.files.DurableFiles;
 import io.tidemark.store.CheckpointReader;
 import io.tidemark.store.HistoryTotals;
 import io.tidemark.store.StoreFailedException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Comparator;
 import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -76,7 +76,7 @@ final class SnapshotHistory implements AutoCloseable {
       return history;
     } finally {
       if (!opened) {
-        delete(work);
+        DurableFiles.deleteTree(work);
       }
     }
   }
@@ -169,14 +169,6 @@ final class SnapshotHistory implements AutoCloseable {
   @Override
   public void close() throws IOException {
     reader.close();
-    delete(work);
-  }
-
-  private static void delete(Path work) throws IOException {
-    try (Stream<Path> files = Files.walk(work)) {
-      for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
-        Files.delete(file);
-      }
-    }
+    DurableFiles.deleteTree(work);
   }
 }

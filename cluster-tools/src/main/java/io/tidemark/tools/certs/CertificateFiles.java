@@ -3,7 +3,7 @@ package io.tidemark.tools.certs;
 import static java.nio.file.StandardOpenOption.CREATE_NEW;
 import static java.nio.file.StandardOpenOption.WRITE;
 
-import io.tidemark.replica.disk.DurableFiles;
+import io.tidemark.files.DurableFiles;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;

@@ -4,8 +4,8 @@ import static java.nio.file.StandardOpenOption.CREATE_NEW;
 import static java.nio.file.StandardOpenOption.WRITE;
 
 import io.tidemark.crypto.MasterKey;
+import io.tidemark.files.DurableFiles;
 import io.tidemark.files.PrivateFiles;
-import io.tidemark.replica.disk.DurableFiles;
 import io.tidemark.server.command.ExitCode;
 import io.tidemark.tools.client.Failure;
 import io.tidemark.tools.output.CommandOutput;

@@ -1,9 +1,9 @@
 package io.tidemark.tools.kubernetes;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.tidemark.files.DurableFiles;
 import io.tidemark.http.json.ApiJson;
 import io.tidemark.node.config.ApiKeyFile;
-import io.tidemark.replica.disk.DurableFiles;
 import io.tidemark.tools.archive.ArchiveCommand;
 import io.tidemark.tools.snapshot.SnapshotCommand;
 import java.io.IOException;

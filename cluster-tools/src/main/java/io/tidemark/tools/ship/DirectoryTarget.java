@@ -1,7 +1,7 @@
 package io.tidemark.tools.ship;
 
+import io.tidemark.files.DurableFiles;
 import io.tidemark.files.PrivateFiles;
-import io.tidemark.replica.disk.DurableFiles;
 import io.tidemark.tools.event.EventFile;
 import java.io.IOException;
 import java.io.OutputStream;

@@ -1,7 +1,7 @@
 package io.tidemark.tools.snapshot;
 
+import io.tidemark.files.DurableFiles;
 import io.tidemark.files.PrivateFiles;
-import io.tidemark.replica.disk.DurableFiles;
 import io.tidemark.server.command.ExitCode;
 import io.tidemark.snapshot.Progress;
 import io.tidemark.snapshot.encrypted.BackupKey;

@@ -5,7 +5,7 @@ import io.tidemark.core.archive.ArchiveOutcome;
 import io.tidemark.core.archive.ArchiveRecord;
 import io.tidemark.core.command.Reply;
 import io.tidemark.core.fault.Fault;
-import io.tidemark.replica.disk.DurableFiles;
+import io.tidemark.files.DurableFiles;
 import io.tidemark.replica.disk.ReplicaDirectory;
 import io.tidemark.replica.live.FaultLatch;
 import java.io.IOException;

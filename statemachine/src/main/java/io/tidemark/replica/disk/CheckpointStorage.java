@@ -1,5 +1,6 @@
 package io.tidemark.replica.disk;
 
+import io.tidemark.files.DurableFiles;
 import io.tidemark.snapshot.Manifest;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

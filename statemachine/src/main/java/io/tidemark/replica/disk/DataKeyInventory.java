@@ -1,6 +1,7 @@
 package io.tidemark.replica.disk;
 
 import io.tidemark.core.encryption.WrappedKey;
+import io.tidemark.files.DurableFiles;
 import io.tidemark.snapshot.Manifest;
 import io.tidemark.snapshot.SnapshotFile;
 import java.io.IOException;

@@ -2,6 +2,7 @@ package io.tidemark.replica.disk;
 
 import io.tidemark.core.encryption.WrappedKey;
 import io.tidemark.crypto.EncryptedEntry;
+import io.tidemark.files.DurableFiles;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;

@@ -1,6 +1,7 @@
 package io.tidemark.replica.disk;
 
 import io.tidemark.core.value.LogPosition;
+import io.tidemark.files.DurableFiles;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;

@@ -1,6 +1,7 @@
 package io.tidemark.replica.disk;
 
 import io.tidemark.core.value.LogPosition;
+import io.tidemark.files.DurableFiles;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

@@ -1,6 +1,7 @@
 package io.tidemark.replica.disk;
 
 import io.tidemark.core.value.LogPosition;
+import io.tidemark.files.DurableFiles;
 import io.tidemark.snapshot.BrokenSnapshotException;
 import io.tidemark.snapshot.Manifest;
 import io.tidemark.snapshot.SnapshotFile;

@@ -2,6 +2,7 @@ package io.tidemark.replica.disk;
 
 import io.tidemark.core.encryption.WrappedKey;
 import io.tidemark.core.value.LogPosition;
+import io.tidemark.files.DurableFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

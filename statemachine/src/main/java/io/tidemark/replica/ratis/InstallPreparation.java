@@ -1,6 +1,6 @@
 package io.tidemark.replica.ratis;
 
-import io.tidemark.replica.disk.DurableFiles;
+import io.tidemark.files.DurableFiles;
 import io.tidemark.replica.disk.RaftFiles;
 import java.io.IOException;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;

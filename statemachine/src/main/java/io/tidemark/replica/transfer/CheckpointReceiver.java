@@ -1,8 +1,8 @@
 package io.tidemark.replica.transfer;
 
 import io.tidemark.core.value.NodeName;
+import io.tidemark.files.DurableFiles;
 import io.tidemark.replica.disk.CheckpointStorage;
-import io.tidemark.replica.disk.DurableFiles;
 import io.tidemark.snapshot.Manifest;
 import java.io.IOException;
 import java.io.InterruptedIOException;

@@ -8,7 +8,7 @@ import io.tidemark.core.ReplicatedState;
 import io.tidemark.core.state.Store;
 import io.tidemark.core.state.Tables;
 import io.tidemark.core.state.View;
-import io.tidemark.replica.disk.DurableFiles;
+import io.tidemark.files.DurableFiles;
 import io.tidemark.replica.ratis.TestCluster;
 import io.tidemark.store.LmdbStore;
 import java.io.IOException;

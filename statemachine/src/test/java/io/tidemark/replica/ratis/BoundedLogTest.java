@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.tidemark.core.command.Entry;
 import io.tidemark.core.value.LogPosition;
-import io.tidemark.replica.disk.DurableFiles;
+import io.tidemark.files.DurableFiles;
 import io.tidemark.replica.snapshot.SnapshotBounds;
 import io.tidemark.store.LmdbStore;
 import java.io.File;

@@ -13,7 +13,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.tidemark.core.value.LogPosition;
-import io.tidemark.replica.disk.DurableFiles;
+import io.tidemark.files.DurableFiles;
 import io.tidemark.replica.disk.StoredLog;
 import java.io.IOException;
 import java.io.UncheckedIOException;

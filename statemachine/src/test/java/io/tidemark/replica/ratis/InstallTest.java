@@ -18,7 +18,7 @@ import io.tidemark.core.state.ClusterRecord;
 import io.tidemark.core.state.View;
 import io.tidemark.core.value.IncarnationNumber;
 import io.tidemark.core.value.LogPosition;
-import io.tidemark.replica.disk.DurableFiles;
+import io.tidemark.files.DurableFiles;
 import io.tidemark.replica.disk.SnapshotStorage;
 import io.tidemark.store.LmdbStore;
 import java.io.IOException;

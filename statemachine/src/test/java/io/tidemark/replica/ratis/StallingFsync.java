@@ -2,7 +2,7 @@ package io.tidemark.replica.ratis;
 
 import static org.awaitility.Awaitility.await;
 
-import io.tidemark.replica.disk.DurableFiles;
+import io.tidemark.files.DurableFiles;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

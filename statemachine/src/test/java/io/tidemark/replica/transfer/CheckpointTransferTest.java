@@ -10,7 +10,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.tidemark.core.ReplicatedState;
 import io.tidemark.core.value.LogPosition;
 import io.tidemark.core.value.NodeName;
-import io.tidemark.replica.disk.DurableFiles;
+import io.tidemark.files.DurableFiles;
 import io.tidemark.replica.disk.ReplicaDirectory;
 import io.tidemark.replica.disk.SnapshotStorage;
 import io.tidemark.snapshot.Manifest;

@@ -1,5 +1,6 @@
 package io.tidemark.node.cluster.member;
 
+import io.tidemark.files.DurableFiles;
 import io.tidemark.node.cluster.exchange.ExchangeClient;
 import io.tidemark.node.cluster.exchange.ExchangeServer;
 import io.tidemark.node.cluster.exchange.HeartbeatClocks;
@@ -33,7 +34,6 @@ import io.tidemark.node.config.identity.StartRefusedException;
 import io.tidemark.node.config.identity.StartRefusedException.Kind;
 import io.tidemark.node.support.failure.Causes;
 import io.tidemark.replica.disk.DamagedLogException;
-import io.tidemark.replica.disk.DurableFiles;
 import io.tidemark.replica.disk.SkippedEntries;
 import io.tidemark.replica.disk.StoredLog;
 import io.tidemark.replica.ratis.RaftSettings;

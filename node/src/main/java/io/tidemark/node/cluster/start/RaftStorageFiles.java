@@ -1,7 +1,7 @@
 package io.tidemark.node.cluster.start;
 
+import io.tidemark.files.DurableFiles;
 import io.tidemark.replica.disk.DamagedLogException;
-import io.tidemark.replica.disk.DurableFiles;
 import io.tidemark.replica.disk.StoredLog;
 import io.tidemark.replica.disk.StoredTerm;
 import io.tidemark.snapshot.Manifest;

@@ -1,9 +1,9 @@
 package io.tidemark.node.config.identity;
 
 import io.tidemark.core.value.NodeName;
+import io.tidemark.files.DurableFiles;
 import io.tidemark.files.PrivateFiles;
 import io.tidemark.node.config.identity.StartRefusedException.Kind;
-import io.tidemark.replica.disk.DurableFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,7 +1,7 @@
 package io.tidemark.node.recovery.backup;
 
+import io.tidemark.files.DurableFiles;
 import io.tidemark.files.PrivateFiles;
-import io.tidemark.replica.disk.DurableFiles;
 import io.tidemark.snapshot.LogicalBackup;
 import java.io.IOException;
 import java.io.RandomAccessFile;

@@ -1,12 +1,12 @@
 package io.tidemark.node.support.objectstore;
 
-import static io.tidemark.replica.disk.DurableFiles.fsyncDirectory;
+import static io.tidemark.files.DurableFiles.fsyncDirectory;
 import static java.nio.file.StandardOpenOption.CREATE_NEW;
 import static java.nio.file.StandardOpenOption.WRITE;
 import static java.util.Objects.requireNonNull;
 
+import io.tidemark.files.DurableFiles;
 import io.tidemark.files.PrivateFiles;
-import io.tidemark.replica.disk.DurableFiles;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;

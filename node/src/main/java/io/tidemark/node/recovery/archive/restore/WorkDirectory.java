@@ -1,7 +1,7 @@
 package io.tidemark.node.recovery.archive.restore;
 
+import io.tidemark.files.DurableFiles;
 import io.tidemark.files.PrivateFiles;
-import io.tidemark.replica.disk.DurableFiles;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.UncheckedIOException;

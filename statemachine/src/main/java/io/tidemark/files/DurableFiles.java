@@ -1,4 +1,4 @@
-package io.tidemark.replica.disk;
+package io.tidemark.files;
 
 import static java.nio.file.StandardOpenOption.CREATE;
 import static java.nio.file.StandardOpenOption.READ;
@@ -45,7 +45,7 @@ public final class DurableFiles {
   }
 
   /** Renames a file within a file system, replacing any existing target. */
-  static void move(Path from, Path to) throws IOException {
+  public static void move(Path from, Path to) throws IOException {
     Files.move(from, to, StandardCopyOption.ATOMIC_MOVE);
     fsyncDirectory(parentOf(to));
     if (!parentOf(from).equals(parentOf(to))) {
@@ -73,7 +73,7 @@ public final class DurableFiles {
   }
 
   /** Fsyncs a directory and the files in it. */
-  static void fsyncWithFiles(Path directory) throws IOException {
+  public static void fsyncWithFiles(Path directory) throws IOException {
     for (Path file : list(directory)) {
       fsync(file);
     }

@@ -1,4 +1,4 @@
-package io.tidemark.replica.disk;
+package io.tidemark.files;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
