@@ -29,8 +29,8 @@ final class TenantHistory {
 
     String deleted = name + "-deleted";
     numbersOfDeleted.put(deleted, create(node, deleted));
-    ok(node.call("DELETE", invoices(deleted), Map.of(), null));
-    ok(node.call("DELETE", "/v1/tenants/" + deleted, Map.of(), null));
+    ok(node.call("DELETE", invoices(deleted), RealNode.showing(node.key()), null));
+    ok(node.call("DELETE", "/v1/tenants/" + deleted, RealNode.showing(node.key()), null));
   }
 
   void verify(RealNode node) {
@@ -64,7 +64,7 @@ final class TenantHistory {
 
   private static Answer generate(RealNode node, String tenant, String ref) {
     String body = "{\"namespace\":\"invoices\",\"ref\":\"%s\"}".formatted(ref);
-    return node.call("POST", "/generate?tenant=" + tenant, Map.of(), body);
+    return node.call("POST", "/generate?tenant=" + tenant, RealNode.showing(node.key()), body);
   }
 
   private static String storedNumber(RealNode node, String tenant) {
@@ -74,7 +74,7 @@ final class TenantHistory {
   }
 
   private static void post(RealNode node, String path) {
-    ok(node.call("POST", path, Map.of(), "{}"));
+    ok(node.call("POST", path, RealNode.showing(node.key()), "{}"));
   }
 
   private static String invoices(String tenant) {

@@ -66,6 +66,9 @@ final class UpgradeIT {
     cluster.putNamespaces();
     awaitDocuments();
     history.write(n1, "old");
+    // Tenants need a root key. In this mode, the other requests still work without one.
+    String rootKey = cluster.run("access", "report", "-o", "plain").strip();
+    cluster.nodes().forEach(node -> node.show(rootKey));
     tenants.write(n1, "old");
     Map<String, String> backedUp = history.documents();
     Path backup = saveBackupWithPreviousVersion();
