@@ -46,7 +46,7 @@ final class AdmissionCheckTest {
         () -> AdmissionCheck.run(leaders, new ProbeNames(), unreachable));
     assertEquals(
         List.of("1.0.0", "1.1.0"),
-        Stream.of("1.0.0", "1.1.0", "1.2.0", "1.10.0")
+        Stream.of("1.0.0", "1.1.0", "1.2.0-SNAPSHOT", "1.10.0")
             .filter(AdmissionCheck::isExempt)
             .toList());
   }
