@@ -100,14 +100,6 @@ public final class DurableFiles {
     }
   }
 
-  /** Like {@link #deleteTree}, but fails if something else deletes an entry in the meantime. */
-  public static void deleteUnsharedTree(Path root) throws IOException {
-    if (Files.exists(root)) {
-      deleteContents(root);
-      Files.delete(root);
-    }
-  }
-
   /** Empties a directory; fails if it is missing, or if an entry disappears in the meantime. */
   public static void deleteContents(Path directory) throws IOException {
     for (Path path : childrenFirst(directory)) {

@@ -19,7 +19,6 @@ final class DurableFilesTest {
     Path link = Files.createDirectories(tree.resolve("inner")).resolve("link");
 
     DurableFiles.deleteTree(Files.createSymbolicLink(link, outside));
-    DurableFiles.deleteUnsharedTree(Files.createSymbolicLink(link, outside));
     DurableFiles.deleteContents(Files.createSymbolicLink(link, outside));
     DurableFiles.deleteContents(tree);
 

@@ -144,17 +144,17 @@ final class RestoreCommand extends PodCommand {
       }
       record.with(ClusterRecord.RESTORE_BEGUN, true).save();
     }
-    DurableFiles.deleteUnsharedTree(staging());
+    DurableFiles.deleteTree(staging());
     if (Files.exists(dataDir)) {
       Files.move(dataDir, staging(), StandardCopyOption.ATOMIC_MOVE);
-      DurableFiles.deleteUnsharedTree(staging());
+      DurableFiles.deleteTree(staging());
     }
     return ClusterRecord.read(release);
   }
 
   private void writeFromArchive(ClusterRecord record) throws IOException, InterruptedException {
     Path work = workDir.resolve("archive-restore");
-    DurableFiles.deleteUnsharedTree(work);
+    DurableFiles.deleteTree(work);
     String backup = Files.createDirectory(work).resolve("tidemark.snapshot").toString();
     List<String> words =
         new ArrayList<>(List.of("restore", archive, "--output=json", "--to=" + backup));
@@ -177,7 +177,7 @@ final class RestoreCommand extends PodCommand {
       }
       write(record, Stream.concat(Stream.of(backup), arguments.stream()).toList());
     } finally {
-      DurableFiles.deleteUnsharedTree(work);
+      DurableFiles.deleteTree(work);
     }
   }
 

@@ -7,7 +7,7 @@ import com.fasterxml.jackson.databind.PropertyNamingStrategies;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.tidemark.core.value.NodeName;
 import io.tidemark.node.config.HostPort;
-import io.tidemark.node.config.identity.DurableFile;
+import io.tidemark.node.config.identity.ChecksummedFile;
 import io.tidemark.replica.ratis.PeerRoutes;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -30,7 +30,7 @@ public final class AddressBook implements PeerRoutes.Addresses {
   /** The number of former addresses kept per node name; older ones are dropped. */
   private static final int FORMER_MAX = 8;
 
-  private final DurableFile file;
+  private final ChecksummedFile file;
   private volatile Stored stored;
 
   /**
@@ -62,7 +62,7 @@ public final class AddressBook implements PeerRoutes.Addresses {
             .build();
   }
 
-  private AddressBook(DurableFile file, Stored stored) {
+  private AddressBook(ChecksummedFile file, Stored stored) {
     this.file = file;
     this.stored = stored;
   }
@@ -73,7 +73,7 @@ public final class AddressBook implements PeerRoutes.Addresses {
    * @throws IOException if it is damaged, or of a later version
    */
   public static AddressBook open(Path path) throws IOException {
-    DurableFile file = new DurableFile(path);
+    ChecksummedFile file = new ChecksummedFile(path);
     Optional<String> text = file.read();
     if (text.isEmpty()) {
       return new AddressBook(file, new Stored(VERSION, new TreeMap<>(), null));

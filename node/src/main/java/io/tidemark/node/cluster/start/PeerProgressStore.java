@@ -7,7 +7,7 @@ import com.fasterxml.jackson.databind.PropertyNamingStrategies;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.tidemark.core.value.NodeName;
 import io.tidemark.node.cluster.exchange.Probe.ObservedProgress;
-import io.tidemark.node.config.identity.DurableFile;
+import io.tidemark.node.config.identity.ChecksummedFile;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;
@@ -30,11 +30,11 @@ public final class PeerProgressStore {
   private static final TypeReference<TreeMap<String, ObservedProgress>> SEEN =
       new TypeReference<>() {};
 
-  private final DurableFile file;
+  private final ChecksummedFile file;
   private final SortedMap<NodeName, ObservedProgress> seen = new TreeMap<>();
   private boolean changed;
 
-  private PeerProgressStore(DurableFile file) {
+  private PeerProgressStore(ChecksummedFile file) {
     this.file = file;
   }
 
@@ -44,7 +44,7 @@ public final class PeerProgressStore {
    * @throws IOException if it is damaged
    */
   public static PeerProgressStore open(Path path) throws IOException {
-    PeerProgressStore store = new PeerProgressStore(new DurableFile(path));
+    PeerProgressStore store = new PeerProgressStore(new ChecksummedFile(path));
     String text = store.file.read().orElse("{}");
     try {
       JsonNode content = JSON.readTree(text);

@@ -46,7 +46,7 @@ public final class RaftStorageFiles {
    * @param properties name the storage directory
    */
   void format(RaftProperties properties) throws IOException {
-    DurableFiles.deleteUnsharedTree(raft);
+    DurableFiles.deleteTree(raft);
     Files.createDirectories(raft);
     StorageImplUtils.initRaftStorage(clusterId, StartupOption.FORMAT, properties).close();
     // Ratis fsyncs the file, but not the directories.
@@ -66,7 +66,7 @@ public final class RaftStorageFiles {
   public void startOver(RaftProperties properties) throws IOException {
     for (Path child : DurableFiles.list(replica)) {
       if (!child.endsWith(Manifest.DIRECTORY)) {
-        DurableFiles.deleteUnsharedTree(child);
+        DurableFiles.deleteTree(child);
       }
     }
     format(properties);

@@ -176,13 +176,13 @@ public final class DataDirectory implements AutoCloseable {
 
   /** Returns the cluster in {@link #otherCluster}, if that file exists. */
   public synchronized Optional<String> otherClusterId() throws IOException {
-    return new DurableFile(otherCluster()).read().map(String::strip);
+    return new ChecksummedFile(otherCluster()).read().map(String::strip);
   }
 
   /** Writes {@link #otherCluster}; durable when the method returns. */
   public synchronized void recordOtherCluster(String clusterId) throws IOException {
     claim();
-    new DurableFile(otherCluster()).write(clusterId + "\n");
+    new ChecksummedFile(otherCluster()).write(clusterId + "\n");
   }
 
   /** Deletes {@link #otherCluster}, if it exists; durable when the method returns. */

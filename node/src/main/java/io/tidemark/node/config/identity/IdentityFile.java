@@ -49,10 +49,10 @@ final class IdentityFile {
           .enable(DeserializationFeature.FAIL_ON_MISSING_CREATOR_PROPERTIES)
           .build();
 
-  private final DurableFile file;
+  private final ChecksummedFile file;
 
   IdentityFile(Path directory) {
-    this.file = new DurableFile(directory.resolve(NAME));
+    this.file = new ChecksummedFile(directory.resolve(NAME));
   }
 
   /**

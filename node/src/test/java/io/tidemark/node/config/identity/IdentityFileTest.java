@@ -77,7 +77,7 @@ final class IdentityFileTest {
 
   @Test
   void aLaterVersionAndAMissingFieldAreRefused() throws IOException {
-    DurableFile raw = new DurableFile(directory.resolve(IdentityFile.NAME));
+    ChecksummedFile raw = new ChecksummedFile(directory.resolve(IdentityFile.NAME));
     raw.write(BEFORE_ROOT_KEYS.replace("\"version\" : 1", "\"version\" : 3"));
     IOException later = assertThrows(IOException.class, file::read);
     assertTrue(later.getMessage().contains("upgrade this node"), later.getMessage());

@@ -21,7 +21,7 @@ import java.util.zip.CRC32C;
  * A small text file that is replaced atomically and survives a power failure once written. Its last
  * line is {@code crc32c XXXXXXXX}, a checksum of everything before that line.
  */
-public final class DurableFile {
+public final class ChecksummedFile {
 
   private static final String CHECKSUM_WORD = "crc32c ";
   private static final int CHECKSUM_LINE_BYTES = CHECKSUM_WORD.length() + 8 + 1;
@@ -29,7 +29,7 @@ public final class DurableFile {
 
   private final Path path;
 
-  public DurableFile(Path path) {
+  public ChecksummedFile(Path path) {
     this.path = path;
   }
 

@@ -11,13 +11,13 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-class DurableFileTest {
+class ChecksummedFileTest {
 
   @TempDir Path directory;
 
   @Test
   void aReadReturnsTheLastWrite() throws IOException {
-    DurableFile file = new DurableFile(directory.resolve("f"));
+    ChecksummedFile file = new ChecksummedFile(directory.resolve("f"));
     assertEquals(Optional.empty(), file.read());
     file.write("one\n");
     file.write("zwölf\n");
@@ -27,7 +27,7 @@ class DurableFileTest {
 
   @Test
   void anyChangedOrMissingByteIsDetected() throws IOException {
-    DurableFile file = new DurableFile(directory.resolve("f"));
+    ChecksummedFile file = new ChecksummedFile(directory.resolve("f"));
     file.write("{\"a\": 1}\n");
     byte[] whole = Files.readAllBytes(file.path());
     for (int i = 0; i < whole.length; i++) {
@@ -42,7 +42,7 @@ class DurableFileTest {
 
   @Test
   void aPartialWriteLeftByACrashIsIgnored() throws IOException {
-    DurableFile file = new DurableFile(directory.resolve("f"));
+    ChecksummedFile file = new ChecksummedFile(directory.resolve("f"));
     file.write("old\n");
     Files.writeString(directory.resolve("f.tmp"), "ne");
     assertEquals(Optional.of("old\n"), file.read());
