@@ -23,7 +23,7 @@ public record Fault(Cause cause, String detail, @Nullable Throwable thrown) {
     STORE_FAILED(73),
     /** Another process runs under this node's name. */
     SUPERSEDED(74),
-    /** The Raft server closed itself, for example after a long pause of the process. */
+    /** The Raft server closed itself, for example after the loss of its files. */
     RAFT_CLOSED(75),
     /** The node was removed from the cluster. */
     REMOVED(76),

@@ -468,8 +468,8 @@ public final class ReplicaStateMachine extends BaseStateMachine {
     if (!closeExpected && faults.isHealthy()) {
       faults.halt(
           Fault.Cause.RAFT_CLOSED,
-          "the Raft server closed itself: the process was paused for too long, the member was"
-              + " removed, or the log above says why; start the node again",
+          "the Raft server closed itself: the member was removed, or the log above says why;"
+              + " start the node again",
           null);
     }
   }
