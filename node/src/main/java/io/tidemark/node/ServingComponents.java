@@ -25,6 +25,7 @@ import io.tidemark.node.config.NodeLimits;
 import io.tidemark.node.config.UpgradeMode;
 import io.tidemark.node.issue.lease.LeaseService;
 import io.tidemark.node.issue.support.SequencePrinting;
+import io.tidemark.node.log.AdaptiveTimeoutLog;
 import io.tidemark.node.log.BatchTimer;
 import io.tidemark.node.log.ClientCommands;
 import io.tidemark.node.log.ClusterState;
@@ -133,7 +134,9 @@ final class ServingComponents {
     ReadGate readGate = new ReadGate(state);
     this.proposer =
         new Proposer(
-            readGate.watching(new ClockCarryingLog(log, clocks, nanos)),
+            readGate.watching(
+                new AdaptiveTimeoutLog(
+                    new ClockCarryingLog(log, clocks, nanos), member::appliedIndex, limits, nanos)),
             name,
             wall,
             limits,

@@ -116,6 +116,11 @@ public final class InMemoryMember implements LocalMember {
   }
 
   @Override
+  public long appliedIndex() {
+    return log.appliedIndex();
+  }
+
+  @Override
   public String processNonce() {
     return processNonce;
   }

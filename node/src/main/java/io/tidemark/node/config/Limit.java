@@ -28,7 +28,10 @@ public enum Limit {
    * {@code 55_000}.
    */
   CLOCK_REPORT_MILLIS(15_000, 100, 30_000),
-  /** How long a proposal may take before its outcome is considered unknown. */
+  /**
+   * How long a proposal may take before its outcome is considered unknown. While the log commits
+   * slowly, a member's timeout grows up to {@link #CHANGE_MILLIS_MAX}.
+   */
   PROPOSAL_MILLIS_MAX(1_500, 10, 600_000),
   /** How many commands go into one log entry. */
   ENTRY_COMMANDS_MAX(1_000, 1, 10_000),

@@ -18,6 +18,7 @@ import io.tidemark.node.issue.period.Placement;
 import io.tidemark.node.issue.support.IssuingContext;
 import io.tidemark.node.issue.support.ReservationResult;
 import io.tidemark.node.issue.support.SequencePrinting;
+import io.tidemark.node.log.LeaderTracker;
 import io.tidemark.node.log.Proposal;
 import io.tidemark.node.service.DocumentDate;
 import io.tidemark.node.service.request.Problem;
@@ -178,8 +179,11 @@ public final class DatedNumbers {
     }
     Command command = placement.reservation(namespace, count, context.applied()::featureLevel);
     long begun = context.nanos().getAsLong();
+    LeaderTracker leaderTracker = context.leaderTracker();
     Proposal proposal =
-        context.proposer().propose(command, RequestContext.ofNode(namespace.tenant())).join();
+        leaderTracker.await(
+            context.proposer().propose(command, RequestContext.ofNode(namespace.tenant())),
+            leaderTracker.deadlineNanos());
     if (generators.isDropped()) {
       return Result.failure(ReservationResult.dropped());
     }

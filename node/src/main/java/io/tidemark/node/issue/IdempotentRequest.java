@@ -122,6 +122,9 @@ final class IdempotentRequest {
                   && outcomes.verdict(step, decided) instanceof Finish(var result)) {
                 return CompletableFuture.completedFuture(result);
               }
+              if (proposal instanceof Proposal.Unknown(String detail) && isPastDeadline()) {
+                return CompletableFuture.completedFuture(Result.failure(undecided(detail)));
+              }
               return CompletableFuture.supplyAsync(this::run, Thread::startVirtualThread);
             });
   }
@@ -174,7 +177,10 @@ final class IdempotentRequest {
 
   private Verdict proposeUntilDecided(Propose step) {
     while (true) {
-      Proposal proposal = context.proposer().propose(step.command(), request.context()).join();
+      Proposal proposal =
+          context
+              .leaderTracker()
+              .await(context.proposer().propose(step.command(), request.context()), deadlineNanos);
       if (request.date() == null
           && ReservationResult.isOutsidePeriod(proposal, context.periodClock())
           && commands.firstStep(request, step.namespace()) instanceof Propose later
@@ -196,13 +202,20 @@ final class IdempotentRequest {
           mayHaveEffect = true;
         }
       }
-      if (context.leaderTracker().isLost()
-          || context.leaderTracker().millisUntil(deadlineNanos) <= 0) {
-        return Finish.with(withEffect(Problem.unavailable(ArchiveOutage.codeOf(detail), detail)));
+      if (context.leaderTracker().isLost() || isPastDeadline()) {
+        return Finish.with(undecided(detail));
       }
       // The command is idempotent, so it is safe to retry.
       LockSupport.parkNanos(RETRY_NANOS);
     }
+  }
+
+  private boolean isPastDeadline() {
+    return context.leaderTracker().millisUntil(deadlineNanos) <= 0;
+  }
+
+  private Problem undecided(String detail) {
+    return withEffect(Problem.unavailable(ArchiveOutage.codeOf(detail), detail));
   }
 
   /** A temporary failure doesn't show that an earlier proposal has had no effect. */

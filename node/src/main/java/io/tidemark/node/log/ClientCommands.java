@@ -195,7 +195,8 @@ public final class ClientCommands {
     long outageDeadline = leaderTracker.deadlineNanos();
     boolean unknown = false;
     while (true) {
-      Proposal proposal = proposer.propose(command, nonce, context).join();
+      Proposal proposal =
+          leaderTracker.await(proposer.propose(command, nonce, context), changeDeadline);
       if (proposal instanceof Proposal.Decided decided) {
         return unknown ? afterUnknown(decided) : decided;
       }

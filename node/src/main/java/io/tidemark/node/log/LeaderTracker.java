@@ -2,6 +2,8 @@ package io.tidemark.node.log;
 
 import io.tidemark.node.config.Limit;
 import io.tidemark.node.config.NodeLimits;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
 /**
@@ -11,6 +13,8 @@ import java.util.function.LongSupplier;
 public final class LeaderTracker {
 
   private static final long NANOS_PER_MILLI = 1_000_000;
+  private static final Proposal TOO_SLOW =
+      new Proposal.Unknown("not committed before the request's deadline");
 
   private final ReplicatedLog log;
   private final NodeLimits limits;
@@ -38,6 +42,16 @@ public final class LeaderTracker {
   /** Returns the deadline of a change that starts now. */
   public long changeDeadlineNanos() {
     return nanos.getAsLong() + limits.get(Limit.CHANGE_MILLIS_MAX) * NANOS_PER_MILLI;
+  }
+
+  /**
+   * Waits for a request's proposal until {@link Limit#PROPOSAL_MILLIS_MAX} after the deadline. The
+   * proposal itself can take longer while the log is slow; its outcome is then unknown. Blocks.
+   */
+  public Proposal await(CompletableFuture<Proposal> proposal, long deadlineNanos) {
+    long waitMillis =
+        Math.max(0, millisUntil(deadlineNanos)) + limits.get(Limit.PROPOSAL_MILLIS_MAX);
+    return proposal.copy().completeOnTimeout(TOO_SLOW, waitMillis, TimeUnit.MILLISECONDS).join();
   }
 
   /** Returns the milliseconds until a deadline; 0 or less once it has passed. */

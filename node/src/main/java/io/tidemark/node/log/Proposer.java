@@ -158,7 +158,7 @@ public final class Proposer {
    *
    * @param nonce from {@link #nextNonce}; a retry reuses the nonce of the earlier attempt
    * @param context the requester; {@link RequestContext#ofNode()} for the node's own commands
-   * @return always completes normally, within the proposal timeout after the command is sent
+   * @return always completes normally, within the log's timeout after the command is sent
    */
   public CompletableFuture<Proposal> propose(Command command, long nonce, RequestContext context) {
     Pending pending = new Pending(command, nonce, context);

@@ -393,6 +393,27 @@ final class IssuingServiceTest {
     assertTrue(service.awaitIdle(0));
   }
 
+  @Test
+  void aRequestWithAKeyIsNotProposedAgainAfterItsDeadline() {
+    service.open(generators);
+    putMonotonic();
+    catchUp("orders");
+    int before = node.log.submitted().size();
+    node.log.always(
+        () -> {
+          node.ticker.advanceMillis(node.limits.get(Limit.CHANGE_MILLIS_MAX));
+          return Fate.LOSE_REPLY;
+        });
+
+    Problem problem = problem(issue(of("orders").withIdempotency(new Idempotency.ByKey("a"))));
+
+    assertEquals(Problem.unknown(Problem.Code.NO_QUORUM, "the reply was lost", true), problem);
+    assertEquals(before + 1, node.log.submitted().size());
+    node.log.always(Fate.COMMIT);
+    catchUp("orders");
+    assertEquals("1", numberOf("a"));
+  }
+
   /** Returns a node with the latest rule, while this node has only the previous one. */
   private IssuingService nodeAhead() {
     service.open(generators);

@@ -19,6 +19,8 @@ import io.tidemark.core.namespace.SequenceRule;
 import io.tidemark.core.value.NamespaceName;
 import io.tidemark.core.value.PeriodLabel;
 import io.tidemark.core.value.TimeWindow;
+import io.tidemark.node.config.Limit;
+import io.tidemark.node.config.NodeLimits;
 import io.tidemark.node.issue.TestingNode;
 import io.tidemark.node.service.request.Problem;
 import io.tidemark.node.service.request.RequestContext;
@@ -26,6 +28,7 @@ import io.tidemark.replica.apply.Trial;
 import io.tidemark.snapshot.StateHash;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 
@@ -77,6 +80,27 @@ final class ClientCommandsTest {
 
     assertEquals(Problem.Code.ARCHIVE_UNAVAILABLE, problem.code());
     assertTrue(millis.get() >= 2_000 && millis.get() < 3_000, millis::toString);
+  }
+
+  @Test
+  void aCommandThatOutlastsTheDeadlineHasAnUnknownOutcomeAndMayStillCommit() {
+    NodeLimits brief =
+        new NodeLimits(Map.of(Limit.CHANGE_MILLIS_MAX, 10L, Limit.PROPOSAL_MILLIS_MAX, 10L));
+    ClientCommands timed =
+        new ClientCommands(node.proposer, new LeaderTracker(node.log, brief, node.ticker));
+    node.log.next(FakeLog.Fate.HOLD);
+
+    Problem problem =
+        TestingNode.problemOf(
+            () ->
+                timed.untilDecided(
+                    RequestContext.ofNode(), new IncarnationCommand.ReportClock(), Outcome.class));
+
+    assertEquals(
+        Problem.unknown(
+            Problem.Code.NO_QUORUM, "not committed before the request's deadline", true),
+        problem);
+    assertEquals(1, node.log.held());
   }
 
   @Test

@@ -133,6 +133,11 @@ public final class FakeLog implements ReplicatedLog {
     return cluster.store;
   }
 
+  /** The index of the latest committed entry. */
+  public long appliedIndex() {
+    return cluster.applied().index();
+  }
+
   /** Called with everything that is applied, inside the commit. */
   public void onApplied(BiConsumer<Entry, List<Reply>> listener) {
     cluster.hearers.add(listener);

@@ -16,6 +16,9 @@ import org.jspecify.annotations.Nullable;
 /** What a node's services need from the member that they run on. Thread-safe. */
 public interface LocalMember extends ReplicatedLog, StateReader {
 
+  /** Returns the latest log index that this node has applied. Never blocks. */
+  long appliedIndex();
+
   /** Returns the random nonce, already on disk, with which this process registers. */
   String processNonce();
 

@@ -113,11 +113,7 @@ public final class RaftMember implements LocalMember, AutoCloseable {
             setup.ports().nanoTicker());
     this.peers = survey;
     CatchUp catchUp =
-        new CatchUp(
-            raft.waits(),
-            () -> stateMachine.applied().index(),
-            division::commitIndex,
-            division::catchUp);
+        new CatchUp(raft.waits(), this::appliedIndex, division::commitIndex, division::catchUp);
     ReadIndexes indexes = new ReadIndexes(new ReadIndexQuorum(division, survey));
     ReadRounds rounds = new ReadRounds(division, client, indexes, catchUp, stateMachine::applied);
     this.readPoints = ReadPoints.overlapping(rounds::round);
@@ -340,6 +336,11 @@ public final class RaftMember implements LocalMember, AutoCloseable {
   }
 
   @Override
+  public long appliedIndex() {
+    return stateMachine.applied().index();
+  }
+
+  @Override
   public boolean holdsReplies() {
     return gate.isGated();
   }
@@ -359,7 +360,7 @@ public final class RaftMember implements LocalMember, AutoCloseable {
     return watches.leaderlessSinceNanos();
   }
 
-  /** Returns whether the Raft server is running. A long process pause closes it permanently. */
+  /** Returns whether the Raft server is running. Once it has closed, it stays closed. */
   public boolean isRunning() {
     return raft.server().getLifeCycleState().isRunning() && division.isAlive();
   }
