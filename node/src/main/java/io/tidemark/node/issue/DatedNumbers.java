@@ -182,7 +182,7 @@ public final class DatedNumbers {
     LeaderTracker leaderTracker = context.leaderTracker();
     Proposal proposal =
         leaderTracker.await(
-            context.proposer().propose(command, RequestContext.ofNode(namespace.tenant())),
+            context.proposer().attempt(command, RequestContext.ofNode(namespace.tenant())),
             leaderTracker.deadlineNanos());
     if (generators.isDropped()) {
       return Result.failure(ReservationResult.dropped());

@@ -180,7 +180,7 @@ final class IdempotentRequest {
       Proposal proposal =
           context
               .leaderTracker()
-              .await(context.proposer().propose(step.command(), request.context()), deadlineNanos);
+              .await(context.proposer().attempt(step.command(), request.context()), deadlineNanos);
       if (request.date() == null
           && ReservationResult.isOutsidePeriod(proposal, context.periodClock())
           && commands.firstStep(request, step.namespace()) instanceof Propose later

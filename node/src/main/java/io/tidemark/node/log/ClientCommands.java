@@ -196,7 +196,7 @@ public final class ClientCommands {
     boolean unknown = false;
     while (true) {
       Proposal proposal =
-          leaderTracker.await(proposer.propose(command, nonce, context), changeDeadline);
+          leaderTracker.await(proposer.attempt(command, nonce, context), changeDeadline);
       if (proposal instanceof Proposal.Decided decided) {
         return unknown ? afterUnknown(decided) : decided;
       }

@@ -45,13 +45,20 @@ public final class LeaderTracker {
   }
 
   /**
-   * Waits for a request's proposal until {@link Limit#PROPOSAL_MILLIS_MAX} after the deadline. The
-   * proposal itself can take longer while the log is slow; its outcome is then unknown. Blocks.
+   * Waits for a request's proposal until {@link Limit#PROPOSAL_MILLIS_MAX} after the deadline, or
+   * after the command is sent if that is later. The wait has no limit while the command is queued,
+   * because it may still be sent. If the wait ends before the proposal does, the outcome is
+   * unknown. Blocks.
    */
-  public Proposal await(CompletableFuture<Proposal> proposal, long deadlineNanos) {
-    long waitMillis =
-        Math.max(0, millisUntil(deadlineNanos)) + limits.get(Limit.PROPOSAL_MILLIS_MAX);
-    return proposal.copy().completeOnTimeout(TOO_SLOW, waitMillis, TimeUnit.MILLISECONDS).join();
+  public Proposal await(Proposer.Attempt attempt, long deadlineNanos) {
+    CompletableFuture<Proposal> bounded = attempt.result().copy();
+    var _ = attempt.sent().thenRun(() -> startTimeout(bounded, deadlineNanos));
+    return bounded.join();
+  }
+
+  private void startTimeout(CompletableFuture<Proposal> proposal, long deadlineNanos) {
+    long millis = Math.max(0, millisUntil(deadlineNanos)) + limits.get(Limit.PROPOSAL_MILLIS_MAX);
+    var _ = proposal.completeOnTimeout(TOO_SLOW, millis, TimeUnit.MILLISECONDS);
   }
 
   /** Returns the milliseconds until a deadline; 0 or less once it has passed. */

@@ -89,6 +89,14 @@ public final class Proposer {
   private record Timing(LongSupplier nanos, LongConsumer durations) {}
 
   /**
+   * A command that has been proposed.
+   *
+   * @param sent completes when the command has left the queue for the log; never if it is refused
+   *     before that
+   */
+  public record Attempt(CompletableFuture<Boolean> sent, CompletableFuture<Proposal> result) {}
+
+  /**
    * Creates a proposer for a process that is not registered yet.
    *
    * @param firstNonce a random number; later nonces count up from it
@@ -161,6 +169,16 @@ public final class Proposer {
    * @return always completes normally, within the log's timeout after the command is sent
    */
   public CompletableFuture<Proposal> propose(Command command, long nonce, RequestContext context) {
+    return attempt(command, nonce, context).result();
+  }
+
+  /** Proposes a command with a new nonce, for a request that has a deadline. */
+  public Attempt attempt(Command command, RequestContext context) {
+    return attempt(command, nextNonce(), context);
+  }
+
+  /** Proposes a command, for a request that waits with {@link LeaderTracker#await}. */
+  public Attempt attempt(Command command, long nonce, RequestContext context) {
     Pending pending = new Pending(command, nonce, context);
     if (timing instanceof Timing(LongSupplier nanos, LongConsumer durations)) {
       long begun = nanos.getAsLong();
@@ -169,7 +187,7 @@ public final class Proposer {
     if (queue(pending)) {
       flush();
     }
-    return pending.result;
+    return new Attempt(pending.sent, pending.result);
   }
 
   /** Returns the entry that would carry only this command. Proposes nothing. */
@@ -359,6 +377,7 @@ public final class Proposer {
                   makeRoom(batch, result, load, wall.millis() - now);
                   completeBatch(batch, as, now, result);
                 });
+    batch.forEach(pending -> pending.sent.complete(true));
   }
 
   /** If the log throws, it is unknown whether it accepted the entry. */
@@ -474,6 +493,7 @@ public final class Proposer {
     final long nonce;
     final long queuedMillis = wall.millis();
     final RequestContext context;
+    final CompletableFuture<Boolean> sent = new CompletableFuture<>();
     final CompletableFuture<Proposal> result = new CompletableFuture<>();
 
     Pending(Command command, long nonce, RequestContext context) {

@@ -65,9 +65,9 @@ public final class ReadGate {
     long deadline = leaderTracker.deadlineNanos();
     while (!state.read(this::mayBeShown)) {
       String detail;
-      CompletableFuture<Proposal> proposal =
-          proposer.propose(new IncarnationCommand.ReportClock(), RequestContext.ofNode());
-      switch (leaderTracker.await(proposal, deadline)) {
+      Proposer.Attempt attempt =
+          proposer.attempt(new IncarnationCommand.ReportClock(), RequestContext.ofNode());
+      switch (leaderTracker.await(attempt, deadline)) {
         case Proposal.Decided _ -> {
           return;
         }

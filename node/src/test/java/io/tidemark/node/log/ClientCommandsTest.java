@@ -1,6 +1,8 @@
 package io.tidemark.node.log;
 
+import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -29,6 +31,7 @@ import io.tidemark.snapshot.StateHash;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 
@@ -84,10 +87,7 @@ final class ClientCommandsTest {
 
   @Test
   void aCommandThatOutlastsTheDeadlineHasAnUnknownOutcomeAndMayStillCommit() {
-    NodeLimits brief =
-        new NodeLimits(Map.of(Limit.CHANGE_MILLIS_MAX, 10L, Limit.PROPOSAL_MILLIS_MAX, 10L));
-    ClientCommands timed =
-        new ClientCommands(node.proposer, new LeaderTracker(node.log, brief, node.ticker));
+    ClientCommands timed = new ClientCommands(node.proposer, trackerWithTimeout(10));
     node.log.next(FakeLog.Fate.HOLD);
 
     Problem problem =
@@ -101,6 +101,43 @@ final class ClientCommandsTest {
             Problem.Code.NO_QUORUM, "not committed before the request's deadline", true),
         problem);
     assertEquals(1, node.log.held());
+  }
+
+  @Test
+  void aCommandThatIsQueuedBeyondTheDeadlineStillGetsItsOutcome() {
+    RequestContext context = RequestContext.ofNode();
+    Command report = new IncarnationCommand.ReportClock();
+    node.log.always(FakeLog.Fate.HOLD);
+    Proposer.Attempt sent = node.proposer.attempt(report, context);
+    for (int i = 1; i < node.limits.get(Limit.ENTRIES_IN_FLIGHT_MAX); i++) {
+      var _ = node.proposer.propose(report, context);
+    }
+    ClientCommands timed = new ClientCommands(node.proposer, trackerWithTimeout(10));
+    var requester = new CompletableFuture<Thread>();
+    var queued =
+        TestingNode.later(
+            () -> {
+              requester.complete(Thread.currentThread());
+              return timed.untilDecided(context, report, Outcome.class);
+            });
+    Thread thread = TestingNode.get(requester);
+    await().until(() -> queued.isDone() || thread.getState() == Thread.State.WAITING);
+
+    // This wait begins later and is longer, so the queued command's time has passed when it ends.
+    var expired =
+        TestingNode.later(() -> trackerWithTimeout(100).await(sent, node.ticker.getAsLong()));
+    assertInstanceOf(Proposal.Unknown.class, TestingNode.get(expired));
+    assertFalse(queued.isDone());
+    node.log.always(FakeLog.Fate.COMMIT);
+    node.log.releaseAll();
+
+    assertFalse(TestingNode.get(queued).outcome() instanceof Outcome.Rejected);
+  }
+
+  private LeaderTracker trackerWithTimeout(long millis) {
+    NodeLimits limits =
+        new NodeLimits(Map.of(Limit.CHANGE_MILLIS_MAX, millis, Limit.PROPOSAL_MILLIS_MAX, millis));
+    return new LeaderTracker(node.log, limits, node.ticker);
   }
 
   @Test
