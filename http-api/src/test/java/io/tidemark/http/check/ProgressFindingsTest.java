@@ -98,11 +98,11 @@ final class ProgressFindingsTest {
   }
 
   private static MemberHealth snapshotStalled(long millis) {
-    return new MemberHealth(1, true, "", "", 0, Map.of(), Map.of(), "", millis, "");
+    return new MemberHealth(1, true, "", "", 0, Map.of(), Map.of(), "", millis, "", 0);
   }
 
   private static MemberHealth linked(Map<String, LinkState> links, String gaveWay) {
-    return new MemberHealth(1, true, "", "", 0, Map.of(), links, gaveWay, 0, "");
+    return new MemberHealth(1, true, "", "", 0, Map.of(), links, gaveWay, 0, "", 0);
   }
 
   private static MemberHealth late(Map<String, Integer> responses) {

@@ -2,6 +2,7 @@ package io.tidemark.node.cluster.health;
 
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.stream.LongStream;
 
 /**
  * Samples how long one log index takes to catch up with another, such as the flush index with the
@@ -60,6 +61,14 @@ final class IndexWaits {
         .filter(this::isRecent)
         .mapToLong(Sample::waitedMillis)
         .reduce(waitingMillis, Math::max);
+  }
+
+  /** Returns the total of the recent slow waits, including the current one. */
+  long slowMillis() {
+    LongStream ended = samples.stream().filter(this::isRecent).mapToLong(Sample::waitedMillis);
+    return LongStream.concat(ended, LongStream.of(waitingMillis))
+        .filter(millis -> millis >= SLOW_MILLIS)
+        .sum();
   }
 
   /** Returns whether most of the recent entries were slow. */

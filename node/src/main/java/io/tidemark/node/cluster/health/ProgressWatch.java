@@ -209,7 +209,8 @@ public final class ProgressWatch {
         peers.links(),
         candidacy.gaveWay(),
         snapshot.millis(),
-        /* archiveFault= */ "");
+        /* archiveFault= */ "",
+        applying.slowMillis());
   }
 
   private String slowness() {

@@ -36,6 +36,9 @@ public final class SickLeaderWatch {
   private static final long HAND_OVER_RETRY_MILLIS = 30_000;
   private static final double LATE_RATIO_MAX = 0.1;
 
+  /** A quarter of the 10 s that a report covers, so a short checkpoint rules out no follower. */
+  private static final long SLOW_APPLY_MILLIS_MAX = 2_500;
+
   /** The Raft operations that this class needs. None of them waits for a lock or a file. */
   public interface Raft {
 
@@ -84,6 +87,7 @@ public final class SickLeaderWatch {
     final long number;
     final IndexWaits writing = new IndexWaits();
     final IndexWaits applying = new IndexWaits();
+    final Standstill notApplied = new Standstill();
     long handOverFromMillis = pausedUntilMillis;
     long resignAtMillis = Long.MAX_VALUE;
 
@@ -122,6 +126,7 @@ public final class SickLeaderWatch {
     term.applying.poll(
         reachedByMajority(stored.keySet(), follower -> peers.of(follower).appliedIndex()),
         raft.appliedIndex());
+    term.notApplied.poll(raft.appliedIndex(), term.applying.waitingMillis() > 0);
 
     long writeMillis = term.writing.waitingMillis();
     if (writeMillis >= hungMillis) {
@@ -129,9 +134,9 @@ public final class SickLeaderWatch {
       giveWay("write", majorityOf(followers, it -> writeMillis >= hungMillis + it.logWaitMillis()));
     } else if (term.applying.waitingMillis() >= 2 * hungMillis) {
       // Applying gets longer, because it also pauses for a checkpoint or a change of keys.
-      giveWay("apply", majorityOf(followers, it -> !it.stalled()));
-    } else if (nowMillis >= term.handOverFromMillis
-        && (term.writing.isSlow() || (term.applying.isSlow() && !isShortOfCpu()))) {
+      boolean hangs = term.notApplied.millis() >= hungMillis;
+      giveWay("apply", majorityOf(followers, it -> !it.stalled() && (hangs || appliesQuickly(it))));
+    } else if (nowMillis >= term.handOverFromMillis) {
       handOver(majorityOf(followers, this::isFaster));
     }
   }
@@ -143,10 +148,25 @@ public final class SickLeaderWatch {
     return peers.lowestLateRatio(raft.self()) >= LATE_RATIO_MAX;
   }
 
-  /** A disk that has just become slow has a long wait, but isn't reported as slow yet. */
+  /** Returns whether this leader is slow at something that the follower does faster. */
   private boolean isFaster(MemberHealth follower) {
-    long ownMillis = Math.max(term.writing.longestMillis(), term.applying.longestMillis());
-    return follower.fitToLead() && 2 * follower.logWaitMillis() <= ownMillis;
+    if (term.writing.isSlow() && writesFaster(follower, term.writing)) {
+      return true;
+    }
+    return term.applying.isSlow()
+        && !isShortOfCpu()
+        && writesFaster(follower, term.applying)
+        && appliesQuickly(follower);
+  }
+
+  /** A disk that has just become slow has a long wait, but isn't reported as slow yet. */
+  private static boolean writesFaster(MemberHealth follower, IndexWaits own) {
+    return follower.fitToLead() && 2 * follower.logWaitMillis() <= own.longestMillis();
+  }
+
+  /** If all disks become slow at reading, the leader may count as slow before its followers. */
+  private static boolean appliesQuickly(MemberHealth follower) {
+    return follower.slowApplyMillis() <= SLOW_APPLY_MILLIS_MAX;
   }
 
   private void giveWay(String work, List<NodeName> better) {

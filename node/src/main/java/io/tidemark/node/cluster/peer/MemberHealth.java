@@ -20,6 +20,8 @@ import java.util.Objects;
  * @param snapshotStalledMillis how long the writing of a snapshot has made no progress
  * @param archiveFault why it could not write the archive if it led; empty if it could, or there is
  *     no archive. Before its first test, a text that says so
+ * @param slowApplyMillis how long it has recently waited to apply entries, counting only slow
+ *     waits; 0 from an earlier version
  */
 public record MemberHealth(
     long appliedIndex,
@@ -31,7 +33,8 @@ public record MemberHealth(
     Map<String, LinkState> links,
     String gaveWay,
     long snapshotStalledMillis,
-    String archiveFault) {
+    String archiveFault,
+    long slowApplyMillis) {
 
   /** How many responses of each peer are evaluated. */
   public static final int RESPONSES = 20;
@@ -55,7 +58,18 @@ public record MemberHealth(
       String slowness,
       long logWaitMillis,
       Map<String, Integer> lateResponses) {
-    this(appliedIndex, working, stall, slowness, logWaitMillis, lateResponses, Map.of(), "", 0, "");
+    this(
+        appliedIndex,
+        working,
+        stall,
+        slowness,
+        logWaitMillis,
+        lateResponses,
+        Map.of(),
+        "",
+        0,
+        "",
+        0);
   }
 
   public MemberHealth withArchiveFault(String fault) {
@@ -69,7 +83,8 @@ public record MemberHealth(
         links,
         gaveWay,
         snapshotStalledMillis,
-        fault);
+        fault,
+        slowApplyMillis);
   }
 
   public boolean stalled() {

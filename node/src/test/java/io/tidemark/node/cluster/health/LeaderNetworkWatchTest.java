@@ -269,7 +269,17 @@ final class LeaderNetworkWatchTest {
       peers.responded(
           follower,
           new MemberHealth(
-              followersApplied, true, "", "", logWaitMillis, Map.of(), links, "", 0, archiveFault),
+              followersApplied,
+              true,
+              "",
+              "",
+              logWaitMillis,
+              Map.of(),
+              links,
+              "",
+              0,
+              archiveFault,
+              0),
           1);
     }
     if (largePacketsArrive) {

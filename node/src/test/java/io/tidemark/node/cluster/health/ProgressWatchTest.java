@@ -54,6 +54,31 @@ final class ProgressWatchTest {
   }
 
   @Test
+  void aMemberReportsItsSlowWaitsToApplyBeforeItCountsAsSlow() {
+    for (int i = 0; i < 50; i++) {
+      applyAfter(100);
+    }
+    assertEquals(0, watch.health().slowApplyMillis());
+
+    for (int i = 0; i < 4; i++) {
+      applyAfter(900);
+    }
+    assertFalse(watch.health().slow());
+    assertEquals(3_200, watch.health().slowApplyMillis());
+
+    pass(10_000);
+    assertEquals(0, watch.health().slowApplyMillis());
+  }
+
+  private void applyAfter(long millis) {
+    raft.append();
+    raft.commit();
+    pass(millis);
+    raft.commitAndApply();
+    watch.poll();
+  }
+
+  @Test
   void aLogThatStaysLockedIsAStall() {
     raft.locked = true;
     pass(10_000);
@@ -134,7 +159,7 @@ final class ProgressWatchTest {
     assertFalse(watch.isLeftBehind());
     peers.responded(
         FakeRaft.N3,
-        new MemberHealth(0, true, "", "", 0, Map.of(), Map.of("n2", LinkState.WORKS), "", 0, ""),
+        new MemberHealth(0, true, "", "", 0, Map.of(), Map.of("n2", LinkState.WORKS), "", 0, "", 0),
         1);
     assertTrue(watch.isLeftBehind());
     peers.respondedToLarge(FakeRaft.N2);

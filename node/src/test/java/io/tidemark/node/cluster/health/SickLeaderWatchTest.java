@@ -13,6 +13,7 @@ final class SickLeaderWatchTest {
   private final FakeRaft raft = new FakeRaft();
   private final PeerHealth peers = new PeerHealth();
   private final SickLeaderWatch watch = new SickLeaderWatch(raft, raft, peers, 1_200);
+  private long followersSlowApplyMillis;
 
   @Test
   void aLeaderWhoseLogHangsTransfersAfterTwoSecondsAndThenResigns() {
@@ -132,6 +133,28 @@ final class SickLeaderWatchTest {
     assertActions("offer [n2, n3]");
   }
 
+  @Test
+  void aLeaderThatAppliesSlowlyStaysWhileItsFollowersAreBecomingSlowToo() {
+    followersSlowApplyMillis = 6_000;
+    applySlowly(0, 0);
+    assertActions();
+    followersSlowApplyMillis = 1_000;
+    applySlowly(0, 0);
+    assertActions("offer [n2, n3]");
+  }
+
+  @Test
+  void aLeaderThatStillAppliesGivesWayToSlowFollowersOnlyOnceItHangs() {
+    followersReport(new MemberHealth(1_000, true, "", "", 0, Map.of(), Map.of(), "", 0, "", 9_000));
+    for (int i = 0; i < 20; i++) {
+      raft.applied++;
+      pass(500);
+    }
+    assertActions();
+    pass(1_800);
+    assertActions("transfer n2");
+  }
+
   private void applySlowly(int lateForN2, int lateForN3) {
     for (int i = 0; i < 20; i++) {
       raft.append();
@@ -139,7 +162,20 @@ final class SickLeaderWatchTest {
       for (NodeName follower : raft.followers.keySet()) {
         int late = follower.value().equals("n2") ? lateForN2 : lateForN3;
         peers.responded(
-            follower, new MemberHealth(raft.last, true, "", "", 0, Map.of("n1", late)), 1);
+            follower,
+            new MemberHealth(
+                raft.last,
+                true,
+                "",
+                "",
+                0,
+                Map.of("n1", late),
+                Map.of(),
+                "",
+                0,
+                "",
+                followersSlowApplyMillis),
+            1);
       }
       pass(800);
       raft.commitAndApply();
