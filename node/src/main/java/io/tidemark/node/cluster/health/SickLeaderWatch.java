@@ -134,8 +134,7 @@ public final class SickLeaderWatch {
       giveWay("write", majorityOf(followers, it -> writeMillis >= hungMillis + it.logWaitMillis()));
     } else if (term.applying.waitingMillis() >= 2 * hungMillis) {
       // Applying gets longer, because it also pauses for a checkpoint or a change of keys.
-      boolean hangs = term.notApplied.millis() >= hungMillis;
-      giveWay("apply", majorityOf(followers, it -> !it.stalled() && (hangs || appliesQuickly(it))));
+      giveWay("apply", majorityOf(followers, this::appliesBetter));
     } else if (nowMillis >= term.handOverFromMillis) {
       handOver(majorityOf(followers, this::isFaster));
     }
@@ -146,6 +145,13 @@ public final class SickLeaderWatch {
    */
   private boolean isShortOfCpu() {
     return peers.lowestLateRatio(raft.self()) >= LATE_RATIO_MAX;
+  }
+
+  /** A leader that hangs or is far behind is worse than even a slow follower. */
+  private boolean appliesBetter(MemberHealth follower) {
+    boolean hangs = term.notApplied.millis() >= hungMillis;
+    boolean isFarBehind = term.applying.waitingMillis() >= 4 * hungMillis;
+    return !follower.stalled() && (hangs || isFarBehind || appliesQuickly(follower));
   }
 
   /** Returns whether this leader is slow at something that the follower does faster. */

@@ -144,15 +144,49 @@ final class SickLeaderWatchTest {
   }
 
   @Test
-  void aLeaderThatStillAppliesGivesWayToSlowFollowersOnlyOnceItHangs() {
-    followersReport(new MemberHealth(1_000, true, "", "", 0, Map.of(), Map.of(), "", 0, "", 9_000));
-    for (int i = 0; i < 20; i++) {
-      raft.applied++;
-      pass(500);
-    }
+  void aLeaderThatIsFourSecondsBehindGivesWayToQuickFollowers() {
+    followersReport(farAhead(0));
+    applyTwicePerSecond(4_000);
+    assertActions();
+    applyTwicePerSecond(500);
+    assertActions("transfer n2");
+  }
+
+  @Test
+  void aLeaderThatIsBehindGivesWayToSlowFollowersOnceItHangs() {
+    followersReport(farAhead(9_000));
+    applyTwicePerSecond(5_000);
     assertActions();
     pass(1_800);
     assertActions("transfer n2");
+  }
+
+  @Test
+  void aSlowFollowerKeepsALeaderOnlyUntilThatIsEightSecondsBehind() {
+    peers.responded(new NodeName("n2"), farAhead(0), 1);
+    peers.responded(new NodeName("n3"), farAhead(4_000), 1);
+    applyTwicePerSecond(8_000);
+    assertActions();
+    applyTwicePerSecond(500);
+    assertActions("transfer n2");
+  }
+
+  @Test
+  void aLeaderThatWritesSlowlyHandsOverEvenIfItsFollowersApplySlowly() {
+    followersReport(new MemberHealth(0, true, "", "", 0, Map.of(), Map.of(), "", 0, "", 9_000));
+    writeFor(10_000, 800);
+    assertActions("offer [n2, n3]");
+  }
+
+  private static MemberHealth farAhead(long slowApplyMillis) {
+    return new MemberHealth(1_000, true, "", "", 0, Map.of(), Map.of(), "", 0, "", slowApplyMillis);
+  }
+
+  private void applyTwicePerSecond(long millis) {
+    for (long passed = 0; passed < millis; passed += 500) {
+      raft.applied++;
+      pass(500);
+    }
   }
 
   private void applySlowly(int lateForN2, int lateForN3) {
