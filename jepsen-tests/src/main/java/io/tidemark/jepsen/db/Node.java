@@ -137,6 +137,17 @@ public final class Node {
     return Long.parseLong(output.lines().toList().getLast().split("\\s+", 2)[0]);
   }
 
+  /** Returns the part of {@link #bytesOnDisk} that LMDB's files take. */
+  public long lmdbBytesOnDisk() {
+    String live = dataDir.resolve("replica/live").toString();
+    return Shell.tryRun(List.of("find", live, "-name", "data.mdb", "-printf", "%k\\n"))
+        .output()
+        .lines()
+        .filter(line -> line.matches("\\d+")) // The others are warnings about missing files.
+        .mapToLong(kibibytes -> Long.parseLong(kibibytes) << 10)
+        .sum();
+  }
+
   /** Returns the data directory. */
   public Path dataDir() {
     return dataDir;

@@ -1,6 +1,7 @@
 package io.tidemark.jepsen.nemesis;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.tidemark.jepsen.checker.Bounded;
 import io.tidemark.jepsen.checker.Sickness;
 import io.tidemark.jepsen.db.Db;
 import io.tidemark.jepsen.db.Node;
@@ -77,6 +78,11 @@ final class SickFaults {
 
     boolean delaysAppends() {
       return (paths.equals(LOG) || paths.equals(EVERYTHING)) && !calls.equals(Set.of(Call.READ));
+    }
+
+    /** A snapshot also flushes the history. */
+    boolean delaysOnlySnapshots() {
+      return paths.equals(SNAPSHOTS) || paths.equals(HISTORY);
     }
   }
 
@@ -177,7 +183,8 @@ final class SickFaults {
           .withDetail(
               Sickness.NAMED, (hungLog && role != Role.ALL) || slowLeader || hangsOneSnapshot())
           .withDetail(Sickness.CHECK, hangsOneSnapshot() ? "progress" : "")
-          .withDetail(Sickness.SPEEDS_UP, slowLeader);
+          .withDetail(Sickness.SPEEDS_UP, slowLeader)
+          .withDetail(Bounded.STALLS_SNAPSHOT, target.delaysOnlySnapshots());
     }
   }
 

@@ -381,7 +381,9 @@ public final class TestRun {
           Operation.Type.OK,
           "disk",
           node.name(),
-          JSON.createObjectNode().put("bytes", node.bytesOnDisk()));
+          JSON.createObjectNode()
+              .put("bytes", node.bytesOnDisk())
+              .put("lmdb_bytes", node.lmdbBytesOnDisk()));
     }
     // An idle cluster still commits occasionally, so it takes a few reads to see all nodes at one
     // index.

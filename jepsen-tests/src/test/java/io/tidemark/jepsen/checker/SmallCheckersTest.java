@@ -76,6 +76,21 @@ final class SmallCheckersTest {
   }
 
   @Test
+  void onlyTheLmdbFileOfANodeWithAStalledSnapshotMayGrow() {
+    String largeLmdb = "{'bytes':90000000,'lmdb_bytes':88000000}";
+    String largeLog = "{'bytes':90000000,'lmdb_bytes':1000000}";
+    expect(Validity.VALID, new Bounded(), faultOfN1(true).ok(0, "n1", "disk", largeLmdb));
+    expect(Validity.INVALID, new Bounded(), faultOfN1(true).ok(0, "n1", "disk", largeLog));
+    expect(Validity.INVALID, new Bounded(), faultOfN1(true).ok(0, "n2", "disk", largeLmdb));
+    expect(Validity.INVALID, new Bounded(), faultOfN1(false).ok(0, "n1", "disk", largeLmdb));
+  }
+
+  private static HistoryBuilder faultOfN1(boolean stallsSnapshot) {
+    return history()
+        .nemesis("wounded", "{'nodes':['n1'],'stalls_snapshot':'%s'}".formatted(stallsSnapshot));
+  }
+
+  @Test
   void aTimestampFarInTheFutureIsDetected() {
     String begin = "{'wall_millis':1763805600000}";
     expect(
