@@ -11,6 +11,7 @@ import io.tidemark.core.access.RootKey;
 import io.tidemark.core.incarnation.IncarnationCommand;
 import io.tidemark.core.value.NodeName;
 import io.tidemark.node.access.ApiKeyGenerator;
+import io.tidemark.node.cluster.exchange.Probe.ObservedProgress;
 import io.tidemark.node.cluster.start.PeerProgressStore;
 import io.tidemark.node.config.ApiKeyFile;
 import io.tidemark.node.config.HostPort;
@@ -31,6 +32,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
@@ -235,7 +237,8 @@ class MemberStartTest {
     copy(node.config.dataDir(), root.resolve("copy"));
     node.start().get(60, TimeUnit.SECONDS);
     cluster.awaitRegistered(node);
-    requireSeen(node);
+    long incarnation = node.incarnation().value();
+    awaitSeen(node, seen -> seen.incarnation() >= incarnation);
     node.close();
     move(node.config.dataDir(), root.resolve("newest"));
     copy(root.resolve("copy"), node.config.dataDir());
@@ -259,7 +262,8 @@ class MemberStartTest {
     for (int i = 0; i < 20; i++) {
       cluster.leader().commit(new IncarnationCommand.ReportClock());
     }
-    requireSeen(node);
+    long committed = cluster.leader().member().raftState().commitIndex();
+    awaitSeen(node, seen -> seen.heldIndex() >= committed - 2);
     cluster.close();
     move(node.config.dataDir().resolve("raft"), root.resolve("newest-raft"));
     move(node.config.dataDir().resolve("replica"), root.resolve("newest-replica"));
@@ -298,18 +302,13 @@ class MemberStartTest {
   }
 
   /** Waits until the other nodes have recorded this node's progress. */
-  private void requireSeen(LocalNode node) {
-    long held = cluster.leader().member().raftState().commitIndex();
+  private void awaitSeen(LocalNode node, Predicate<ObservedProgress> isEnough) {
     for (LocalNode other : cluster.nodes) {
       if (other != node) {
+        Path sightings = other.config.dataDir().resolve("sightings");
         Awaitility.await()
             .atMost(LocalCluster.WAIT_MAX)
-            .until(
-                () ->
-                    PeerProgressStore.open(other.config.dataDir().resolve("sightings"))
-                            .of(node.name)
-                            .heldIndex()
-                        >= held - 2);
+            .until(() -> PeerProgressStore.open(sightings).of(node.name), isEnough);
       }
     }
   }
