@@ -134,7 +134,8 @@ public final class SickLeaderWatch {
       giveWay("write", majorityOf(followers, it -> writeMillis >= hungMillis + it.logWaitMillis()));
     } else if (term.applying.waitingMillis() >= 2 * hungMillis) {
       // Applying gets longer, because it also pauses for a checkpoint or a change of keys.
-      giveWay("apply", majorityOf(followers, this::appliesBetter));
+      List<NodeName> better = majorityOf(followers, this::appliesBetter);
+      giveWay("apply", applyingHangs() ? better : better.stream().filter(this::canServe).toList());
     } else if (nowMillis >= term.handOverFromMillis) {
       handOver(majorityOf(followers, this::isFaster));
     }
@@ -147,11 +148,21 @@ public final class SickLeaderWatch {
     return peers.lowestLateRatio(raft.self()) >= LATE_RATIO_MAX;
   }
 
-  /** A leader that hangs or is far behind is worse than even a slow follower. */
+  private boolean applyingHangs() {
+    return term.notApplied.millis() >= hungMillis;
+  }
+
+  /** A leader that hangs or is far behind is worse than even a slow follower that is ahead. */
   private boolean appliesBetter(MemberHealth follower) {
-    boolean hangs = term.notApplied.millis() >= hungMillis;
     boolean isFarBehind = term.applying.waitingMillis() >= 4 * hungMillis;
-    return !follower.stalled() && (hangs || isFarBehind || appliesQuickly(follower));
+    return !follower.stalled()
+        && follower.appliedIndex() > raft.appliedIndex()
+        && (applyingHangs() || isFarBehind || appliesQuickly(follower));
+  }
+
+  /** A successor that needs the archive and can't write it would hand leadership back. */
+  private boolean canServe(NodeName follower) {
+    return !transfers.needsArchive() || peers.of(follower).archiveFault().isEmpty();
   }
 
   /** Returns whether this leader is slow at something that the follower does faster. */
@@ -179,7 +190,9 @@ public final class SickLeaderWatch {
     if (!better.isEmpty()) {
       LOG.warn("this leader can't {} its log, but {} can; giving up leadership", work, better);
       term.resignAtMillis = nowMillis + RESIGN_AFTER_MILLIS;
-      transfers.transferTo(Collections.max(better, peers.byFitness()));
+      transfers.transferTo(
+          Collections.max(
+              better, peers.byFitness().thenComparing(it -> appliesQuickly(peers.of(it)))));
     }
   }
 

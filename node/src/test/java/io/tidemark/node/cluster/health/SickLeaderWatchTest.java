@@ -163,11 +163,56 @@ final class SickLeaderWatchTest {
 
   @Test
   void aSlowFollowerKeepsALeaderOnlyUntilThatIsEightSecondsBehind() {
-    peers.responded(new NodeName("n2"), farAhead(0), 1);
-    peers.responded(new NodeName("n3"), farAhead(4_000), 1);
+    reports("n2", farAhead(4_000));
+    reports("n3", farAhead(0));
     applyTwicePerSecond(8_000);
     assertActions();
     applyTwicePerSecond(500);
+    assertActions("transfer n3");
+  }
+
+  @Test
+  void aLeaderThatIsBehindDoesNotGiveWayToAFollowerThatIsFurtherBehind() {
+    raft.voters = 5;
+    raft.followers.put(new NodeName("n4"), raft.last);
+    raft.followers.put(new NodeName("n5"), raft.last);
+    followersReport(farAhead(4_000));
+    reports("n2", new MemberHealth(0, true, "", "", 0, Map.of()));
+    applyTwicePerSecond(8_500);
+    assertActions("transfer n3");
+  }
+
+  @Test
+  void aLeaderThatIsBehindStaysIfItsMajorityIncludesAStalledFollower() {
+    reports("n2", farAhead(0));
+    reports("n3", new MemberHealth(1_000, false, "stalled", "", 0, Map.of()));
+    applyTwicePerSecond(60_000);
+    assertActions();
+  }
+
+  @Test
+  void aLeaderThatIsBehindWaitsForASuccessorThatCanWriteTheSyncArchive() {
+    raft.needsArchive = true;
+    followersReport(farAhead(0).withArchiveFault("access denied"));
+    applyTwicePerSecond(60_000);
+    assertActions();
+    reports("n3", farAhead(0));
+    applyTwicePerSecond(500);
+    assertActions("transfer n3");
+  }
+
+  @Test
+  void aLeaderThatHangsGivesWayEvenIfNoFollowerCanWriteTheSyncArchive() {
+    raft.needsArchive = true;
+    followersReport(farAhead(0).withArchiveFault("access denied"));
+    pass(4_100);
+    assertActions("transfer n2");
+  }
+
+  @Test
+  void aLeaderThatIsBehindGivesWayEvenIfNoFollowerCanWriteAnAsyncArchive() {
+    followersReport(farAhead(0).withArchiveFault("access denied"));
+    applyTwicePerSecond(4_500);
     assertActions("transfer n2");
   }
 
@@ -215,6 +260,10 @@ final class SickLeaderWatchTest {
       raft.commitAndApply();
       watch.poll();
     }
+  }
+
+  private void reports(String follower, MemberHealth health) {
+    peers.responded(new NodeName(follower), health, 1);
   }
 
   private void followersReport(MemberHealth health) {
