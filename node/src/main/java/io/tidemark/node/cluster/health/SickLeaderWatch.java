@@ -71,6 +71,9 @@ public final class SickLeaderWatch {
 
     /** Returns whether a leader can serve only if it can write the archive. */
     boolean needsArchive();
+
+    /** Returns whether this node has no known problem with writing the archive. */
+    boolean canWriteArchive();
   }
 
   private final Raft raft;
@@ -134,8 +137,7 @@ public final class SickLeaderWatch {
       giveWay("write", majorityOf(followers, it -> writeMillis >= hungMillis + it.logWaitMillis()));
     } else if (term.applying.waitingMillis() >= 2 * hungMillis) {
       // Applying gets longer, because it also pauses for a checkpoint or a change of keys.
-      List<NodeName> better = majorityOf(followers, this::appliesBetter);
-      giveWay("apply", applyingHangs() ? better : better.stream().filter(this::canServe).toList());
+      giveWay("apply", successorsAmong(majorityOf(followers, this::appliesBetter)));
     } else if (nowMillis >= term.handOverFromMillis) {
       handOver(majorityOf(followers, this::isFaster));
     }
@@ -152,17 +154,26 @@ public final class SickLeaderWatch {
     return term.notApplied.millis() >= hungMillis;
   }
 
-  /** A leader that hangs or is far behind is worse than even a slow follower that is ahead. */
+  /** A leader that hangs or is far behind is worse than even a slow follower. */
   private boolean appliesBetter(MemberHealth follower) {
     boolean isFarBehind = term.applying.waitingMillis() >= 4 * hungMillis;
-    return !follower.stalled()
-        && follower.appliedIndex() > raft.appliedIndex()
-        && (applyingHangs() || isFarBehind || appliesQuickly(follower));
+    return !follower.stalled() && (applyingHangs() || isFarBehind || appliesQuickly(follower));
   }
 
-  /** A successor that needs the archive and can't write it would hand leadership back. */
-  private boolean canServe(NodeName follower) {
-    return !transfers.needsArchive() || peers.of(follower).archiveFault().isEmpty();
+  /** Returns those that may replace a leader that is behind at applying, the quick ones first. */
+  private List<NodeName> successorsAmong(List<NodeName> followers) {
+    return followers.stream()
+        .filter(it -> peers.of(it).appliedIndex() > raft.appliedIndex())
+        .filter(it -> applyingHangs() || !wouldHandBack(peers.of(it)))
+        .sorted(Comparator.comparing(it -> !appliesQuickly(peers.of(it))))
+        .toList();
+  }
+
+  /** A leader that needs the archive and can't write it hands over to a voter that can. */
+  private boolean wouldHandBack(MemberHealth follower) {
+    return transfers.needsArchive()
+        && transfers.canWriteArchive()
+        && !follower.archiveFault().isEmpty();
   }
 
   /** Returns whether this leader is slow at something that the follower does faster. */
@@ -190,9 +201,7 @@ public final class SickLeaderWatch {
     if (!better.isEmpty()) {
       LOG.warn("this leader can't {} its log, but {} can; giving up leadership", work, better);
       term.resignAtMillis = nowMillis + RESIGN_AFTER_MILLIS;
-      transfers.transferTo(
-          Collections.max(
-              better, peers.byFitness().thenComparing(it -> appliesQuickly(peers.of(it)))));
+      transfers.transferTo(Collections.max(better, peers.byFitness()));
     }
   }
 

@@ -34,6 +34,11 @@ record BackgroundTransfers(Leadership leadership, Archiver archiver)
     return archiver.isSync();
   }
 
+  @Override
+  public boolean canWriteArchive() {
+    return archiver.localFault().isEmpty();
+  }
+
   private void transfer(NodeName successor) {
     var _ = leadership.handOverHere(successor, TRANSFER_MILLIS_MAX);
   }

@@ -29,6 +29,7 @@ final class FakeRaft
   boolean joint;
   boolean needsSnapshot;
   boolean needsArchive;
+  boolean canWriteArchive = true;
   int unansweredBytes;
   long snapshotProgress = -1;
   boolean candidacyAllowed = true;
@@ -137,5 +138,10 @@ final class FakeRaft
   @Override
   public boolean needsArchive() {
     return needsArchive;
+  }
+
+  @Override
+  public boolean canWriteArchive() {
+    return canWriteArchive;
   }
 }

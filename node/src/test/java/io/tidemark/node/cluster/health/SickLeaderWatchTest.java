@@ -202,6 +202,27 @@ final class SickLeaderWatchTest {
   }
 
   @Test
+  void aLeaderThatIsBehindGivesWayIfNoVoterCanWriteTheSyncArchive() {
+    raft.needsArchive = true;
+    raft.canWriteArchive = false;
+    followersReport(farAhead(0).withArchiveFault("store unreachable"));
+    applyTwicePerSecond(4_500);
+    assertActions("transfer n2");
+  }
+
+  @Test
+  void aFollowerWithoutAReportCountsForTheMajorityButIsNoSuccessor() {
+    raft.voters = 5;
+    raft.followers.put(new NodeName("n4"), raft.last);
+    raft.followers.put(new NodeName("n5"), raft.last);
+    reports("n3", new MemberHealth(1_000, false, "stalled", "", 0, Map.of()));
+    reports("n4", farAhead(0));
+    reports("n5", farAhead(0));
+    pass(4_100);
+    assertActions("transfer n4");
+  }
+
+  @Test
   void aLeaderThatHangsGivesWayEvenIfNoFollowerCanWriteTheSyncArchive() {
     raft.needsArchive = true;
     followersReport(farAhead(0).withArchiveFault("access denied"));
