@@ -95,6 +95,7 @@ public final class MutantsCommand implements Callable<Integer> {
             mutant.workload(),
             faults,
             true,
+            0,
             Math.max(1, mutant.faults().size()),
             TestPlan.USUAL_CALM,
             mutant.faults().isEmpty() ? CALM : HURT,

@@ -207,6 +207,7 @@ public final class ReleaseCommand implements Callable<Integer> {
             TestCommand.faults(
                 run.faults(), run.workload(), run.nodes(), run.issuers(), run.encryption()),
             !run.faults().equals(List.of("mix")),
+            minutes == null ? run.faultsMin() : 0,
             faultsMax == null ? run.faultsMax() : faultsMax,
             run.calm(),
             Duration.ofMinutes(minutes == null ? run.minutesMax() : minutes),

@@ -26,7 +26,7 @@ import java.util.stream.Stream;
  * @param faults in turn; 'mix' picks randomly from all
  * @param faultsMax the run ends after this many faults
  * @param calm the minimum quiet period before each fault
- * @param minutesMax the run ends after this many minutes
+ * @param minutesMax the run ends after this many minutes, once it has had its {@link #faultsMin}
  * @param clients clients per node
  * @param rate calls per second of each client
  * @param demands requirements in addition to valid verdicts
@@ -205,6 +205,15 @@ record ReleaseRun(
         mix(),
         mix().withoutTls(),
         mix().encrypted("mix-encrypted", Encryption.FOUNDED, 20));
+  }
+
+  /** Returns the required total of faults, or 0. A slow machine needs longer to inject them. */
+  int faultsMin() {
+    return demands.stream()
+        .filter(demand -> demand.figure().equals("faults"))
+        .mapToInt(demand -> (int) demand.bound())
+        .max()
+        .orElse(0);
   }
 
   static ReleaseRun usual(

@@ -58,6 +58,12 @@ public final class TestCommand implements Callable<Integer> {
   private boolean inOrder;
 
   @Option(
+      names = "--faults-min",
+      paramLabel = "N",
+      description = "Continue until this many faults, even if the time is up.")
+  private int faultsMin;
+
+  @Option(
       names = "--faults-max",
       defaultValue = "1000000",
       paramLabel = "N",
@@ -147,6 +153,7 @@ public final class TestCommand implements Callable<Integer> {
             workload,
             faults(faults, workload, nodes, issuers, encryption),
             inOrder,
+            faultsMin,
             faultsMax,
             Duration.ofSeconds(calm),
             Duration.ofSeconds(seconds),

@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
  * @param workload the name of what clients do
  * @param faults the faults to pick from; empty for a run without faults
  * @param inOrder whether they are injected in order instead of randomly
+ * @param faultsMin the test continues until this many faults, even if its time is up
  * @param faultsMax the test ends after this many faults, even if time remains
  * @param calm the minimum quiet period before each fault
  * @param lasts how long clients run
@@ -29,6 +30,7 @@ public record TestPlan(
     String workload,
     List<Fault> faults,
     boolean inOrder,
+    int faultsMin,
     int faultsMax,
     Duration calm,
     Duration lasts,
@@ -66,6 +68,10 @@ public record TestPlan(
     }
   }
 
+  boolean allowsAnotherFault(int injected, boolean timeIsUp) {
+    return injected < faultsMax && (injected < faultsMin || !timeIsUp);
+  }
+
   boolean needs(Fault.Need need) {
     return faults.stream().anyMatch(fault -> fault.need() == need);
   }
@@ -76,11 +82,12 @@ public record TestPlan(
 
   /** Returns the {@code test} options that reproduce the same faults, victims and clients. */
   String options() {
-    return "--workload %s --faults %s%s --faults-max %d --calm %d --time %d --nodes %d%s%s%s --clients %d --rate %s --seed %d"
+    return "--workload %s --faults %s%s%s --faults-max %d --calm %d --time %d --nodes %d%s%s%s --clients %d --rate %s --seed %d"
         .formatted(
             workload,
             faults.isEmpty() ? "none" : String.join(",", faults.stream().map(Fault::name).toList()),
             inOrder ? " --in-order" : "",
+            faultsMin == 0 ? "" : " --faults-min " + faultsMin,
             faultsMax,
             calm.toSeconds(),
             lasts.toSeconds(),

@@ -351,7 +351,7 @@ public final class TestRun {
     SplittableRandom choice = nemesisRandom.split();
     long end = System.nanoTime() + plan.lasts().toNanos();
     boolean whole = true;
-    for (int i = 0; whole && i < plan.faultsMax() && System.nanoTime() < end; i++) {
+    for (int i = 0; whole && plan.allowsAnotherFault(i, System.nanoTime() >= end); i++) {
       if (plan.faults().isEmpty()) {
         break;
       }

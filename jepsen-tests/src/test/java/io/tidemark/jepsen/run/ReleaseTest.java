@@ -129,28 +129,43 @@ final class ReleaseTest {
 
   @Test
   void aPlanIsPrintedAsTheOptionsThatReproduceIt() {
-    TestPlan plan =
-        new TestPlan(
-            "ranges",
-            TestCommand.faults(List.of("kill-all", "twin"), "ranges", 3, 0, Encryption.MIDWAY),
-            true,
-            7,
-            TestPlan.USUAL_CALM,
-            Duration.ofMinutes(1),
-            3,
-            2,
-            false,
-            Encryption.MIDWAY,
-            4,
-            10,
-            42,
-            Path.of("distribution"),
-            null);
     assertEquals(
-        "--workload ranges --faults kill-all,twin --in-order --faults-max 7 --calm 2 --time 60"
-            + " --nodes 3 --issuers 2 --no-peer-tls --encryption midway --clients 4 --rate 10.0"
-            + " --seed 42",
-        plan.options());
+        "--workload ranges --faults kill-all,twin --in-order --faults-min 5 --faults-max 7"
+            + " --calm 2 --time 60 --nodes 3 --issuers 2 --no-peer-tls --encryption midway"
+            + " --clients 4 --rate 10.0 --seed 42",
+        planOfFiveToSevenFaults().options());
+  }
+
+  @Test
+  void aRunOutlastsItsTimeOnlyUntilItHasHadItsRequiredFaults() {
+    TestPlan plan = planOfFiveToSevenFaults();
+    assertTrue(plan.allowsAnotherFault(4, true));
+    assertFalse(plan.allowsAnotherFault(5, true));
+    assertTrue(plan.allowsAnotherFault(6, false));
+    assertFalse(plan.allowsAnotherFault(7, false));
+    for (ReleaseRun run : ReleaseRun.all()) {
+      assertEquals(run.name().startsWith("mix") ? 100 : 0, run.faultsMin(), run.name());
+    }
+  }
+
+  private static TestPlan planOfFiveToSevenFaults() {
+    return new TestPlan(
+        "ranges",
+        TestCommand.faults(List.of("kill-all", "twin"), "ranges", 3, 0, Encryption.MIDWAY),
+        true,
+        5,
+        7,
+        TestPlan.USUAL_CALM,
+        Duration.ofMinutes(1),
+        3,
+        2,
+        false,
+        Encryption.MIDWAY,
+        4,
+        10,
+        42,
+        Path.of("distribution"),
+        null);
   }
 
   @Test
