@@ -72,7 +72,7 @@ public final class SickLeaderWatch {
     /** Returns whether a leader can serve only if it can write the archive. */
     boolean needsArchive();
 
-    /** Returns whether this node has no known problem with writing the archive. */
+    /** Returns whether this node has tested that it can write the archive, or there is none. */
     boolean canWriteArchive();
   }
 

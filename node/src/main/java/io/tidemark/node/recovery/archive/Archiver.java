@@ -14,6 +14,7 @@ import io.tidemark.node.support.failure.Causes;
 import io.tidemark.node.support.objectstore.ArchiveLocation;
 import java.io.IOException;
 import java.time.InstantSource;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -24,6 +25,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.ThreadFactory;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
@@ -37,7 +39,7 @@ import org.slf4j.LoggerFactory;
 public final class Archiver implements ArchiveControl, AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Archiver.class);
 
-  /** How long the writer must have failed before the voters are probed, and between such rounds. */
+  /** How long the writer must have failed before the voters are probed. */
   private static final long HAND_OVER_MILLIS = 2_000;
 
   private static final long CHECK_MILLIS_MAX = 2_000;
@@ -173,24 +175,42 @@ public final class Archiver implements ArchiveControl, AutoCloseable {
     }
   }
 
-  /** This node takes the same test, so leadership never circles among nodes that fare alike. */
   private void handOver(WriterTerm failing) {
+    List<NodeName> fit = betterWriters(self, host.voters(), this::canWrite);
+    List<NodeName> successors = successors(fit, host::isWorking, host::isHealthy, isSync());
+    if (!successors.isEmpty() && failing.isCurrent() && failing.error() != null) {
+      NodeName successor = successors.get(random.nextInt(successors.size()));
+      LOG.warn("node {} hands leadership to {}, which can write the archive", self, successor);
+      host.handOver(successor);
+    }
+  }
+
+  /**
+   * Returns the voters that can write while the leader can't. The leader takes the same test, so
+   * leadership never circles among nodes that fare alike. A second round must confirm the first,
+   * because an outage for all nodes may have begun or ended between their tests. Blocks.
+   */
+  static List<NodeName> betterWriters(
+      NodeName leader,
+      Collection<NodeName> voters,
+      Function<NodeName, CompletableFuture<Boolean>> canWrite) {
+    List<NodeName> unconfirmed = compare(leader, voters, canWrite);
+    return unconfirmed.isEmpty() ? List.of() : compare(leader, unconfirmed, canWrite);
+  }
+
+  private static List<NodeName> compare(
+      NodeName leader,
+      Collection<NodeName> voters,
+      Function<NodeName, CompletableFuture<Boolean>> canWrite) {
     Map<NodeName, CompletableFuture<Boolean>> checks = new TreeMap<>();
-    host.voters().forEach(voter -> checks.put(voter, canWrite(voter)));
+    checks.put(leader, canWrite.apply(leader));
+    voters.forEach(voter -> checks.computeIfAbsent(voter, canWrite));
     List<NodeName> fit =
         checks.entrySet().stream()
             .filter(check -> check.getValue().join())
             .map(Map.Entry::getKey)
             .toList();
-    List<NodeName> successors = successors(fit, host::isWorking, host::isHealthy, isSync());
-    if (!successors.isEmpty()
-        && !fit.contains(self)
-        && failing.isCurrent()
-        && failing.error() != null) {
-      NodeName successor = successors.get(random.nextInt(successors.size()));
-      LOG.warn("node {} hands leadership to {}, which can write the archive", self, successor);
-      host.handOver(successor);
-    }
+    return fit.contains(leader) ? List.of() : fit;
   }
 
   /**
