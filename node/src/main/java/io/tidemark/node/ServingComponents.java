@@ -23,6 +23,7 @@ import io.tidemark.node.config.Limit;
 import io.tidemark.node.config.NodeConfig;
 import io.tidemark.node.config.NodeLimits;
 import io.tidemark.node.config.UpgradeMode;
+import io.tidemark.node.config.identity.NodeFile;
 import io.tidemark.node.issue.lease.LeaseService;
 import io.tidemark.node.issue.support.SequencePrinting;
 import io.tidemark.node.log.AdaptiveTimeoutLog;
@@ -81,9 +82,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Wires the components and services of a serving node. {@link Serving} starts and stops them. */
 final class ServingComponents {
-
-  /** The directory for the temporary files of backups. */
-  private static final String BACKUP_WORK = "backup";
 
   final SequencePrinting printing;
   final TenantShares shares;
@@ -263,7 +261,7 @@ final class ServingComponents {
         new BackupService(
             ungated,
             member::openBackup,
-            config.dataDir().resolve(BACKUP_WORK),
+            NodeFile.BACKUP_WORK.in(config.dataDir()),
             disk::reserveBytes,
             new BackupRecorder(commands, nanos)),
         access.accessControl(),

@@ -1,5 +1,6 @@
 package io.tidemark.node.access;
 
+import io.tidemark.node.config.identity.NodeFile;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -22,7 +23,6 @@ import java.util.Set;
  */
 public final class DiskProof {
 
-  private static final String NAME = "access.proof";
   private static final int BYTES = 32;
   private static final FileAttribute<?> OWNER_ONLY =
       PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------"));
@@ -39,7 +39,7 @@ public final class DiskProof {
 
   /** Writes a new proof into a directory. */
   public static DiskProof in(Path directory, SecureRandom random) throws IOException {
-    Path file = directory.toAbsolutePath().normalize().resolve(NAME);
+    Path file = NodeFile.ACCESS_PROOF.in(directory.toAbsolutePath().normalize());
     return new DiskProof(file, random, write(file, random));
   }
 

@@ -31,6 +31,7 @@ import io.tidemark.node.cluster.tls.PeerTransport;
 import io.tidemark.node.config.Limit;
 import io.tidemark.node.config.identity.DataDirectory;
 import io.tidemark.node.config.identity.Identity;
+import io.tidemark.node.config.identity.NodeFile;
 import io.tidemark.node.config.identity.StartRefusedException;
 import io.tidemark.node.log.Submission;
 import io.tidemark.node.recovery.archive.Archiver;
@@ -160,7 +161,7 @@ public final class RaftMember implements LocalMember, AutoCloseable {
             raft.archive(),
             new BackupWorkspace(
                 stateMachine::openBackup,
-                directory.root().resolve("archive-work"),
+                NodeFile.ARCHIVE_WORK.in(directory.root()),
                 disk::reserveBytes),
             setup.ports().masterKeys(),
             wall,

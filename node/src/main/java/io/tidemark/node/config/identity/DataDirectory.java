@@ -30,16 +30,6 @@ import org.jspecify.annotations.Nullable;
  */
 public final class DataDirectory implements AutoCloseable {
 
-  static final String RAFT = "raft";
-  private static final String REPLICA = "replica";
-  static final String PEER_PROGRESS = "sightings";
-  private static final String ADDRESSES = "addresses";
-  private static final String OTHER_CLUSTER = "other-cluster";
-  private static final String SET_ASIDE = "removed";
-
-  /** Exists while data is being set aside. The next open completes that. */
-  private static final String SETTING_ASIDE = "removing";
-
   private final Path root;
   private final IdentityFile file;
   private final DirectoryLock lock;
@@ -74,7 +64,7 @@ public final class DataDirectory implements AutoCloseable {
   /** Returns whether a directory has nothing but the lock file, which a refused start leaves. */
   public static boolean isUnused(Path root) throws IOException {
     try (Stream<Path> entries = Files.list(root)) {
-      return entries.allMatch(entry -> entry.endsWith(DirectoryLock.NAME));
+      return entries.allMatch(entry -> entry.equals(NodeFile.LOCK.in(root)));
     }
   }
 
@@ -84,27 +74,27 @@ public final class DataDirectory implements AutoCloseable {
 
   /** Returns Ratis' storage directory. */
   public Path raft() {
-    return root.resolve(RAFT);
+    return NodeFile.RAFT.in(root);
   }
 
   /** Returns what {@link #replica} would return, without opening the data directory. */
   public static Path replicaIn(Path root) {
-    return root.resolve(REPLICA);
+    return NodeFile.REPLICA.in(root);
   }
 
   /** Returns the directory for the replica's snapshots and live store. */
   public Path replica() {
-    return root.resolve(REPLICA);
+    return NodeFile.REPLICA.in(root);
   }
 
   /** Returns the file with the progress that this node has observed for its peers. */
   public Path peerProgress() {
-    return root.resolve(PEER_PROGRESS);
+    return NodeFile.PEER_PROGRESS.in(root);
   }
 
   /** Returns the file with former addresses of members and any move in progress. */
   public Path addresses() {
-    return root.resolve(ADDRESSES);
+    return NodeFile.ADDRESSES.in(root);
   }
 
   /**
@@ -157,21 +147,21 @@ public final class DataDirectory implements AutoCloseable {
   public synchronized Path setAside() throws IOException {
     claim();
     deleteSetAside();
-    PrivateFiles.createDirectory(root.resolve(SETTING_ASIDE));
+    PrivateFiles.createDirectory(NodeFile.SETTING_ASIDE.in(root));
     DurableFiles.fsyncDirectory(root);
     finishSettingAside(root);
     identity = null;
-    return root.resolve(SET_ASIDE);
+    return NodeFile.SET_ASIDE.in(root);
   }
 
   /** Returns the cluster of the data that was set aside, if any. */
   public synchronized Optional<String> formerClusterId() throws IOException {
-    return new IdentityFile(root.resolve(SET_ASIDE)).read().map(Identity::clusterId);
+    return new IdentityFile(NodeFile.SET_ASIDE.in(root)).read().map(Identity::clusterId);
   }
 
   /** Returns the file that names a cluster that has called this founder as its member. */
   public Path otherCluster() {
-    return root.resolve(OTHER_CLUSTER);
+    return NodeFile.OTHER_CLUSTER.in(root);
   }
 
   /** Returns the cluster in {@link #otherCluster}, if that file exists. */
@@ -194,25 +184,26 @@ public final class DataDirectory implements AutoCloseable {
 
   /** Deletes the data that was set aside, if any. */
   public synchronized void deleteSetAside() throws IOException {
-    if (Files.exists(root.resolve(SET_ASIDE))) {
-      DurableFiles.deleteTree(root.resolve(SET_ASIDE));
+    if (Files.exists(NodeFile.SET_ASIDE.in(root))) {
+      DurableFiles.deleteTree(NodeFile.SET_ASIDE.in(root));
     }
   }
 
   /** The identity goes last, so that the directory never has data without one. */
   private static void finishSettingAside(Path root) throws IOException {
-    Path target = root.resolve(SETTING_ASIDE);
+    Path target = NodeFile.SETTING_ASIDE.in(root);
     if (!Files.isDirectory(target)) {
       return;
     }
-    for (String name : List.of(RAFT, REPLICA, PEER_PROGRESS, ADDRESSES, IdentityFile.NAME)) {
-      if (Files.exists(root.resolve(name))) {
-        Files.move(root.resolve(name), target.resolve(name), StandardCopyOption.ATOMIC_MOVE);
+    for (NodeFile file :
+        List.of(NodeFile.RAFT, NodeFile.REPLICA, NodeFile.PEER_PROGRESS, NodeFile.ADDRESSES, NodeFile.IDENTITY)) {
+      if (Files.exists(file.in(root))) {
+        Files.move(file.in(root), file.in(target), StandardCopyOption.ATOMIC_MOVE);
         DurableFiles.fsyncDirectory(target);
         DurableFiles.fsyncDirectory(root);
       }
     }
-    Files.move(target, root.resolve(SET_ASIDE), StandardCopyOption.ATOMIC_MOVE);
+    Files.move(target, NodeFile.SET_ASIDE.in(root), StandardCopyOption.ATOMIC_MOVE);
     DurableFiles.fsyncDirectory(root);
   }
 
@@ -262,12 +253,12 @@ public final class DataDirectory implements AutoCloseable {
   }
 
   private static void requireNothing(Path root) throws StartRefusedException {
-    for (String name : List.of(RAFT, REPLICA, PEER_PROGRESS)) {
-      if (Files.exists(root.resolve(name))) {
+    for (NodeFile file : List.of(NodeFile.RAFT, NodeFile.REPLICA, NodeFile.PEER_PROGRESS)) {
+      if (Files.exists(file.in(root))) {
         throw new StartRefusedException(
             Kind.CONFLICT,
             "data directory %s has '%s' but no identity file; restore the file from a copy, or empty the directory and re-add the node as a new peer"
-                .formatted(root, name));
+                .formatted(root, file.in(root).getFileName()));
       }
     }
   }

@@ -18,8 +18,6 @@ import org.jspecify.annotations.Nullable;
 /** Restricts a data directory to one process. The lock is released when the process exits. */
 final class DirectoryLock implements AutoCloseable {
 
-  static final String NAME = "lock";
-
   private static final Pattern PID = Pattern.compile("\\d{1,10}");
 
   private final FileChannel channel;
@@ -34,7 +32,7 @@ final class DirectoryLock implements AutoCloseable {
    * @throws StartRefusedException if another process has it
    */
   static DirectoryLock acquire(Path directory) throws IOException, StartRefusedException {
-    Path file = directory.resolve(NAME);
+    Path file = NodeFile.LOCK.in(directory);
     FileChannel channel = PrivateFiles.open(file, CREATE, WRITE);
     if (tryLock(channel, false) == null) {
       channel.close();
@@ -53,7 +51,7 @@ final class DirectoryLock implements AutoCloseable {
    * @throws StartRefusedException if a node has the directory
    */
   static @Nullable DirectoryLock share(Path directory) throws IOException, StartRefusedException {
-    Path file = directory.resolve(NAME);
+    Path file = NodeFile.LOCK.in(directory);
     if (Files.notExists(file)) {
       return null;
     }

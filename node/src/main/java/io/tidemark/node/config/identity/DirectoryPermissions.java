@@ -5,7 +5,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Set;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -18,20 +17,6 @@ final class DirectoryPermissions {
 
   private static final Logger LOG = LoggerFactory.getLogger(DirectoryPermissions.class);
 
-  /** What a node keeps at the top of its directory; temporary files add {@code .tmp}. */
-  private static final Set<String> OWN =
-      Set.of(
-          IdentityFile.NAME,
-          DirectoryLock.NAME,
-          "raft",
-          "replica",
-          "sightings",
-          "backup",
-          "archive-work",
-          "archive-replay",
-          "access.proof",
-          "addresses");
-
   private DirectoryPermissions() {}
 
   /**
@@ -41,7 +26,7 @@ final class DirectoryPermissions {
    *     Kubernetes gives a pod its volume through one
    */
   static List<Path> tighten(Path root) {
-    List<Path> own = OWN.stream().sorted().map(root::resolve).toList();
+    List<Path> own = Stream.of(NodeFile.values()).map(file -> file.in(root)).sorted().toList();
     own.forEach(PrivateFiles::tightenTree);
     if (isDedicated(root)) {
       PrivateFiles.tighten(root);
@@ -62,9 +47,8 @@ final class DirectoryPermissions {
 
   private static boolean isDedicated(Path root) {
     try (Stream<Path> entries = Files.list(root)) {
-      return entries
-          .map(entry -> entry.getFileName().toString().replaceFirst("\\.tmp$", ""))
-          .allMatch(name -> OWN.contains(name) || name.equals("lost+found"));
+      return entries.allMatch(
+          entry -> NodeFile.of(entry).isPresent() || entry.endsWith("lost+found"));
     } catch (IOException e) {
       return false;
     }

@@ -27,8 +27,6 @@ import java.util.stream.Collectors;
 /** Stores the identity as human-readable JSON with a checksum line. */
 final class IdentityFile {
 
-  static final String NAME = "identity";
-
   /** The format without a root key, which every version of Tidemark can read. */
   private static final int VERSION = 1;
 
@@ -52,7 +50,7 @@ final class IdentityFile {
   private final ChecksummedFile file;
 
   IdentityFile(Path directory) {
-    this.file = new ChecksummedFile(directory.resolve(NAME));
+    this.file = new ChecksummedFile(NodeFile.IDENTITY.in(directory));
   }
 
   /**

@@ -47,7 +47,7 @@ public final class StoppedDirectory implements Closeable {
   }
 
   public Path raft() {
-    return root.resolve(DataDirectory.RAFT);
+    return NodeFile.RAFT.in(root);
   }
 
   public Path replica() {
@@ -55,7 +55,7 @@ public final class StoppedDirectory implements Closeable {
   }
 
   public Path peerProgress() {
-    return root.resolve(DataDirectory.PEER_PROGRESS);
+    return NodeFile.PEER_PROGRESS.in(root);
   }
 
   @Override

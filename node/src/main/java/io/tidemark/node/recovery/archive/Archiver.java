@@ -5,6 +5,7 @@ import io.tidemark.core.archive.ArchiveRecord;
 import io.tidemark.core.value.NodeName;
 import io.tidemark.crypto.MasterKeys;
 import io.tidemark.node.config.NodeConfig;
+import io.tidemark.node.config.identity.NodeFile;
 import io.tidemark.node.recovery.archive.restore.ArchiveReader;
 import io.tidemark.node.recovery.archive.restore.RestoreClock;
 import io.tidemark.node.recovery.backup.BackupWorkspace;
@@ -88,7 +89,7 @@ public final class Archiver implements ArchiveControl, AutoCloseable {
     this.store = new NodeStore(location, locations::require);
     ArchiveReader reader =
         new ArchiveReader(
-            keys, config.dataDir().resolve("archive-replay"), RestoreClock.ofMachine());
+            keys, NodeFile.ARCHIVE_REPLAY.in(config.dataDir()), RestoreClock.ofMachine());
     this.comparison =
         location == null ? null : new HistoryComparison(host, store, location, reader);
     this.workspace = workspace;

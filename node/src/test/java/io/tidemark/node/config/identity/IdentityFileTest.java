@@ -77,7 +77,7 @@ final class IdentityFileTest {
 
   @Test
   void aLaterVersionAndAMissingFieldAreRefused() throws IOException {
-    ChecksummedFile raw = new ChecksummedFile(directory.resolve(IdentityFile.NAME));
+    ChecksummedFile raw = new ChecksummedFile(NodeFile.IDENTITY.in(directory));
     raw.write(BEFORE_ROOT_KEYS.replace("\"version\" : 1", "\"version\" : 3"));
     IOException later = assertThrows(IOException.class, file::read);
     assertTrue(later.getMessage().contains("upgrade this node"), later.getMessage());
@@ -87,6 +87,6 @@ final class IdentityFileTest {
   }
 
   private String text() throws IOException {
-    return Files.readString(directory.resolve(IdentityFile.NAME));
+    return Files.readString(NodeFile.IDENTITY.in(directory));
   }
 }
