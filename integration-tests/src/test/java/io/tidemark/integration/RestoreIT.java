@@ -322,7 +322,7 @@ final class RestoreIT {
     }
     Run again = snapshot(restoring(BACKUP, NEW.node(0)).toArray(new String[0]));
     assertEquals(6, again.exitCode(), again::output);
-    assertTrue(again.output().contains("is not empty"), again::output);
+    assertTrue(again.output().contains("earlier restore: identity, replica;"), again::output);
   }
 
   @Test

@@ -32,7 +32,7 @@ import picocli.CommandLine.Spec;
       "Replay the archive, fence it, and restore a node or write a backup. Needs no cluster.",
       "The fence halts the old cluster for good, so on a terminal it asks first. For a drill, use"
           + " 'tidemark archive verify'. Use the original archive, not a copy. If the command is"
-          + " interrupted, delete what it left in the data directory and run it again.",
+          + " interrupted, run it again: it names any files that are in the way.",
       "For an exact restore, run it on each node with --config and --never-forced. Otherwise run it"
           + " once with --to, and give that file to 'tidemark snapshot restore'."
     },
@@ -102,10 +102,6 @@ final class ArchiveRestoreCommand implements Callable<Integer> {
   private ExitCode writeNode(Session session, NodeConfig config)
       throws IOException, StartRefusedException {
     RestoredNode.requireUsable(config.dataDir());
-    if (options.workDirectory().toAbsolutePath().normalize().startsWith(config.dataDir())) {
-      throw new ParameterException(
-          spec.commandLine(), "give a --work-dir outside the data directory");
-    }
     Consumer<ReplayReport> beforeFence =
         found -> {
           RestoredNode.requireExact(found);

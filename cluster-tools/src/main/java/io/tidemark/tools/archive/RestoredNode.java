@@ -31,7 +31,7 @@ import java.util.stream.Collectors;
 record RestoredNode(NodeConfig config, SnapshotSummary state) {
 
   static void requireUsable(Path dataDir) throws IOException, StartRefusedException {
-    RestoredDirectory.requireEmpty(dataDir);
+    RestoredDirectory.requireUnused(dataDir);
     Path existing = dataDir;
     while (!Files.exists(existing) && existing.getParent() != null) {
       existing = existing.getParent();

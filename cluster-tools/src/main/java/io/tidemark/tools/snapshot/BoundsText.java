@@ -86,7 +86,8 @@ record BoundsText(RestorePlan plan, RestoreForecast forecast, @Nullable ApiKeyTe
         lines.add(
             "In a namespace that the backup lacks or has unused, only those after %s do: it may have had 'early'."
                 .formatted(plan.newNamespacePeriodsFrom()));
-        lines.add("If none had, empty the directory and restore again with --early-at-most 0.");
+        lines.add(
+            "If none had, delete the restored files and restore again with --early-at-most 0.");
       }
     }
   }

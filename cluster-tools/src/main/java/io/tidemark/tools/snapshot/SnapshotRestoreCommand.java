@@ -29,6 +29,7 @@ import io.tidemark.tools.output.CommandOutput;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.UncheckedIOException;
+import java.nio.file.FileSystemException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -139,9 +140,9 @@ final class SnapshotRestoreCommand implements Callable<Integer> {
           e.kind() == StartRefusedException.Kind.CONFLICT ? ExitCode.CONFLICT : ExitCode.FAILED,
           String.valueOf(e.getMessage()));
     } catch (UncheckedIOException | IOException e) {
-      return fail(
-          ExitCode.FAILED,
-          "%s; empty %s before you try again".formatted(e.getMessage(), config.dataDir()));
+      // The message of a file system's exception is often only a path.
+      String reason = e instanceof FileSystemException ? e.toString() : e.getMessage();
+      return fail(ExitCode.FAILED, reason + "; repeat this command once the cause is fixed");
     }
   }
 
@@ -171,7 +172,7 @@ final class SnapshotRestoreCommand implements Callable<Integer> {
     ApiKeyText newRootKey = bounds.newRootKey(backup);
     RestorePlan plan = bounds.plan(backup, config, restoredMillis, newRootKey);
     refuseIfPresent(plan.restoration().refusal(backup.cluster()));
-    RestoredDirectory.requireEmpty(config.dataDir());
+    RestoredDirectory.requireUnused(config.dataDir());
     ArchiveLocation archive = config.archive();
     if (archive != null && backup.fence() == 0 && bounds.isFirstRun()) {
       requireCovers(archive, source, plan);

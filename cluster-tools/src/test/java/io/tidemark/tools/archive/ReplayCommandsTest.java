@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.tidemark.archive.ArchiveKeys;
+import io.tidemark.files.DurableFiles;
 import io.tidemark.files.PrivateFiles;
 import io.tidemark.server.command.ExitCode;
 import io.tidemark.snapshot.encrypted.EncryptedBackup;
@@ -16,6 +17,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -126,10 +128,24 @@ final class ReplayCommandsTest {
   }
 
   @Test
+  void theDataDirectoryMayHoldOtherFilesAndTheWorkDirectory() throws IOException {
+    Path data = directory.resolve("n1");
+    Path lost = Files.createDirectories(data.resolve("lost+found"));
+    Path token = Files.writeString(data.resolve(".vault-token"), "token");
+
+    json(configured("n1", "archive restore --fence-live --never-forced --work-dir " + data));
+
+    assertEquals(
+        List.of(
+            token, data.resolve("identity"), data.resolve("lock"), lost, data.resolve("replica")),
+        DurableFiles.list(data));
+  }
+
+  @Test
   void aNodeThatCannotBeRestoredIsRefusedBeforeTheFence() throws IOException {
     String exact = "archive restore --fence-live --never-forced";
     assertNextCommandWorks(json(run("verify", "--to", file, "-o", "json")));
-    assertFails(ExitCode.CONFLICT, "is not empty", configured("n1", exact));
+    assertFails(ExitCode.CONFLICT, "earlier restore: identity, replica;", configured("n1", exact));
     assertFails(ExitCode.USAGE, "remove 'join'", configured("n2", exact, "join: existing"));
     assertFails(ExitCode.USAGE, "--to FILE", configured("n2", "archive restore"));
     assertFails(ExitCode.USAGE, "--to FILE", run("restore", "--never-forced"));

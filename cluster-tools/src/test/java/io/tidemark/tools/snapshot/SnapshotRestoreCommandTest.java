@@ -3,6 +3,7 @@ package io.tidemark.tools.snapshot;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -39,8 +40,13 @@ import io.tidemark.core.value.NodeName;
 import io.tidemark.core.value.TenantId;
 import io.tidemark.crypto.DataKey;
 import io.tidemark.crypto.MasterKey;
+import io.tidemark.files.DurableFiles;
+import io.tidemark.node.config.HostPort;
+import io.tidemark.node.recovery.restore.ExactRestorePlan;
+import io.tidemark.node.recovery.restore.RestoredDirectory;
 import io.tidemark.period.Reset;
 import io.tidemark.snapshot.SnapshotFile;
+import io.tidemark.snapshot.SnapshotSource;
 import io.tidemark.snapshot.encrypted.BackupKey;
 import io.tidemark.snapshot.encrypted.EncryptedBackup;
 import io.tidemark.store.MemoryStore;
@@ -51,6 +57,8 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermission;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -59,6 +67,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -163,6 +172,58 @@ final class SnapshotRestoreCommandTest {
   private Optional<String> masterKeyOfRestoredNode() throws IOException {
     return SnapshotFile.claimedKey(home.resolve("n1/replica/snapshots/snapshot.0_0"))
         .map(WrappedKey::masterKeyId);
+  }
+
+  @Test
+  void theFilesOfOthersStayAsTheyAre() throws IOException {
+    Path data = home.resolve("n1");
+    Path cache = Files.createDirectories(data.resolve(".aws/cli/cache"));
+    Path lost = Files.createDirectory(data.resolve("lost+found"));
+    Set<PosixFilePermission> open = PosixFilePermissions.fromString("rwxr-xr-x");
+    Files.setPosixFilePermissions(cache, open);
+    Files.setPosixFilePermissions(lost, Set.of());
+
+    CommandRun run = restore(backup(false));
+
+    assertEquals(0, run.exit(), run::toString);
+    assertEquals(open, Files.getPosixFilePermissions(cache));
+    assertEquals(Set.of(), Files.getPosixFilePermissions(lost));
+  }
+
+  @Test
+  void theRefusalNamesOnlyTheNodesFilesAndChangesNothing() throws IOException {
+    Path data = home.resolve("n1");
+    for (String name : List.of("lost+found", "other-cluster", "removing")) {
+      Files.createDirectories(data.resolve(name));
+    }
+    List<Path> before = DurableFiles.list(data);
+
+    CommandRun run = restore(backup(false));
+
+    assertEquals(6, run.exit(), run::toString);
+    assertTrue(run.err().contains(": other-cluster, removing; stop"), run::toString);
+    assertEquals(before, DurableFiles.list(data));
+  }
+
+  @Test
+  void aFailedRestoreDeletesOnlyWhatItWroteAndCanBeRepeated() throws IOException {
+    Path data = home.resolve("n1");
+    Path lost = Files.createDirectories(data.resolve("lost+found"));
+    Path recovered = Files.createFile(lost.resolve("#12"));
+    Path backup = backup(false);
+    ExactRestorePlan ofAnotherFile =
+        new ExactRestorePlan(
+            SnapshotFile.inspect(backup(true)),
+            new TreeMap<>(Map.of(NODE, new HostPort("127.0.0.1", 7400))));
+
+    assertThrows(
+        IOException.class,
+        () -> RestoredDirectory.write(SnapshotSource.of(backup), ofAnotherFile, data, NODE, null));
+
+    assertEquals(List.of(data.resolve("lock"), lost), DurableFiles.list(data));
+    assertTrue(Files.exists(recovered));
+    CommandRun again = restore(backup);
+    assertEquals(0, again.exit(), again::toString);
   }
 
   @Test

@@ -12,7 +12,6 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -58,13 +57,6 @@ public final class DataDirectory implements AutoCloseable {
     } catch (IOException e) {
       throw new StartRefusedException(
           Kind.FAILED, "data directory %s can't be used: %s".formatted(absolute, reason(e)), e);
-    }
-  }
-
-  /** Returns whether a directory has nothing but the lock file, which a refused start leaves. */
-  public static boolean isUnused(Path root) throws IOException {
-    try (Stream<Path> entries = Files.list(root)) {
-      return entries.allMatch(entry -> entry.equals(NodeFile.LOCK.in(root)));
     }
   }
 
@@ -196,7 +188,12 @@ public final class DataDirectory implements AutoCloseable {
       return;
     }
     for (NodeFile file :
-        List.of(NodeFile.RAFT, NodeFile.REPLICA, NodeFile.PEER_PROGRESS, NodeFile.ADDRESSES, NodeFile.IDENTITY)) {
+        List.of(
+            NodeFile.RAFT,
+            NodeFile.REPLICA,
+            NodeFile.PEER_PROGRESS,
+            NodeFile.ADDRESSES,
+            NodeFile.IDENTITY)) {
       if (Files.exists(file.in(root))) {
         Files.move(file.in(root), file.in(target), StandardCopyOption.ATOMIC_MOVE);
         DurableFiles.fsyncDirectory(target);

@@ -1,4 +1,4 @@
-/** Restores a backup into an empty directory for a new cluster. Needs no running node. */
+/** Restores a backup into an unused directory for a new cluster. Needs no running node. */
 @NullMarked
 package io.tidemark.node.recovery.restore;
 
