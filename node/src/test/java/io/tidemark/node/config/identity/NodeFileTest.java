@@ -1,6 +1,7 @@
 package io.tidemark.node.config.identity;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -34,6 +35,20 @@ final class NodeFileTest {
 
     assertEquals(own, NodeFile.foundIn(root));
     assertEquals(List.of(), NodeFile.foundIn(root.resolve("missing")));
+  }
+
+  @Test
+  void theDebianPackageKeepsThemOutOfTheServicesHome() throws IOException {
+    String script = Files.readString(Path.of("../packaging/debian/postinst"));
+    List<String> skipped =
+        script
+            .lines()
+            .filter(line -> line.endsWith(") return ;;"))
+            .flatMap(line -> Stream.of(line.split("[ |)]+")))
+            .toList();
+    for (NodeFile file : NodeFile.values()) {
+      assertTrue(skipped.contains(file.in(Path.of("")).toString()), file::toString);
+    }
   }
 
   /** A restore would mix a file that is not in the list into the new cluster's directory. */
