@@ -42,8 +42,21 @@ final class LoopbackHosts implements AutoCloseable {
           Files.copy(SSH, programs.resolve(name)), PosixFilePermissions.fromString("rwx------"));
     }
     for (String address : addresses) {
-      Files.createDirectories(file(address, "/root"));
+      create(address);
     }
+  }
+
+  private void create(String address) throws IOException {
+    Files.createDirectories(file(address, "/root"));
+    Files.createDirectories(file(address, "/tmp"));
+  }
+
+  /** Replaces a host with an empty one at the same address. */
+  void replace(String address) throws IOException {
+    stopService(address);
+    services.remove(address);
+    Files.move(file(address, ""), directory.resolve(address + ".lost"));
+    create(address);
   }
 
   /** Opens a shell in which ssh and scp lead to these hosts, and to no others. */

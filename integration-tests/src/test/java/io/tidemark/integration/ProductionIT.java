@@ -14,9 +14,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -32,7 +34,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Follows {@code docs/operations/production.md} on {@link LoopbackHosts} and with MinIO, and checks
- * that the cluster has everything that the page promises.
+ * that the cluster has everything that the page promises, and survives the loss of all hosts.
  */
 @EnabledOnOs(value = OS.LINUX, disabledReason = "needs several loopback addresses")
 @Tag("slow")
@@ -51,6 +53,8 @@ final class ProductionIT {
   private final int httpPort = FreePorts.row(3);
   private final int raftPort = httpPort + 1;
   private final String storeAddress = "127.0.0.1:" + (httpPort + 2);
+
+  private final List<SmallDisk> disks = new ArrayList<>();
 
   @TempDir private Path directory;
   @TempDir private Path workstation;
@@ -91,6 +95,7 @@ final class ProductionIT {
         started.close();
       }
     }
+    disks.forEach(SmallDisk::close);
   }
 
   @Test
@@ -122,9 +127,54 @@ final class ProductionIT {
     assertSecretsAreProtected(NEW_NODE);
     assertReportsEveryFeature(NEW_NODE + ":" + httpPort, page.files().get("prometheus.yml"));
 
+    follow(new Step("tidemark generate --ref " + REF + " >before.id", ""));
+    hosts.close();
+    assertNoHostStoresClearText();
+    restoreOnNewHosts(Map.of("n1", NODES.get(0), "n2", NODES.get(1), "n4", NEW_NODE));
+    follow(new Step("tidemark generate --ref " + REF + " >after.id", ""));
+    assertEquals(0, terminal.run("test -s before.id && diff before.id after.id"), terminal::output);
+
     hosts.close();
     store.close();
-    assertNothingIsStoredInClearText();
+    assertNoHostStoresClearText();
+    assertNoClearTextIn(directory.resolve("minio/data/example-archive"));
+  }
+
+  /** Does what the page says about losing all hosts, with the commands of the page it links to. */
+  private void restoreOnNewHosts(Map<String, String> addressesByNode) throws IOException {
+    String page = Files.readString(ROOT.resolve("docs/operations/restore.md"));
+    String shell = all("`(runuser .+; )bash'`", page).getFirst();
+    String restore =
+        all("\\$ (tidemark archive restore --config .+ --never-forced)", page).getFirst();
+    for (Map.Entry<String, String> node : new TreeMap<>(addressesByNode).entrySet()) {
+      String address = node.getValue();
+      hosts.replace(address);
+      mountNewDisk(hosts.file(address, "/var/lib/tidemark"));
+      follow(new Step("sh install.sh %s %s".formatted(node.getKey(), address), ""));
+      // --fence-live saves the time in which the command would watch for the old cluster.
+      follow(new Step("ssh root@%s \"%s%s --fence-live'\"".formatted(address, shell, restore), ""));
+    }
+    for (String address : addressesByNode.values()) {
+      follow(new Step("ssh root@%s systemctl enable --now tidemark".formatted(address), ""));
+    }
+    hosts.startEnabledServices();
+    for (String address : addressesByNode.values()) {
+      await(
+          address + " is ready",
+          () -> get(address, "/health/readiness", "root.key").contains("status 200"));
+      assertTrue(Files.isDirectory(hosts.file(address, "/var/lib/tidemark/lost+found")));
+    }
+  }
+
+  /** Mounts an ext4 of the size that the page asks for. Its image is sparse. */
+  private void mountNewDisk(Path mountPoint) throws IOException {
+    Files.createDirectories(mountPoint);
+    if (SmallDisk.isPossible()) {
+      disks.add(SmallDisk.ext4(mountPoint, 2_048));
+    } else {
+      System.out.println("SKIPPED: only root can mount ext4, so a directory stands in for it");
+      Files.createDirectory(mountPoint.resolve("lost+found"));
+    }
   }
 
   /** Fills in what a reader would: addresses, the store and its credentials. */
@@ -225,15 +275,16 @@ final class ProductionIT {
     return hosts.file(PROMETHEUS, all(setting + " (\\S+)", configuration).getFirst());
   }
 
-  /** Searches the data directories, the backups and the bucket. */
-  private void assertNothingIsStoredInClearText() throws IOException {
-    Stream<Path> disks =
-        Stream.concat(NODES.stream(), Stream.of(NEW_NODE)).map(node -> hosts.file(node, "/var"));
-    Path bucket = directory.resolve("minio/data/example-archive");
-    for (Path place : Stream.concat(disks, Stream.of(bucket)).toList()) {
-      for (Path file : filesUnder(place)) {
-        assertFalse(Files.readString(file, ISO_8859_1).contains(REF), file::toString);
-      }
+  /** Searches the data directories and the backups. */
+  private void assertNoHostStoresClearText() throws IOException {
+    for (String node : Stream.concat(NODES.stream(), Stream.of(NEW_NODE)).toList()) {
+      assertNoClearTextIn(hosts.file(node, "/var"));
+    }
+  }
+
+  private static void assertNoClearTextIn(Path place) throws IOException {
+    for (Path file : filesUnder(place)) {
+      assertFalse(Files.readString(file, ISO_8859_1).contains(REF), file::toString);
     }
   }
 
@@ -268,7 +319,11 @@ final class ProductionIT {
 
   private static List<Path> filesUnder(Path place) throws IOException {
     try (Stream<Path> entries = Files.walk(place)) {
-      List<Path> files = entries.filter(Files::isRegularFile).toList();
+      // The image of a mounted disk lies beside it, and has the same files.
+      List<Path> files =
+          entries
+              .filter(file -> Files.isRegularFile(file) && !file.endsWith("tidemark.image"))
+              .toList();
       assertFalse(files.isEmpty(), place + " is empty");
       return files;
     }
