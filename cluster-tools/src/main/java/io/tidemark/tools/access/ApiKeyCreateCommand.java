@@ -123,6 +123,7 @@ final class ApiKeyCreateCommand implements Callable<Integer> {
                       + " key revoke %s")
                   .formatted(target, e, id, id)));
     }
+    IssuedOutput.printTenant(spec, key);
     CommandOutput.print(spec, "wrote key %s to %s".formatted(id, target));
     return ExitCode.OK.code();
   }

@@ -5,6 +5,7 @@ import io.tidemark.server.command.ExitCode;
 import io.tidemark.tools.client.ApiResult;
 import io.tidemark.tools.client.ClientOptions;
 import io.tidemark.tools.output.CommandOutput;
+import java.io.PrintWriter;
 import picocli.CommandLine.Model.CommandSpec;
 
 /** Prints a new or rotated key. This is the only time its secret is visible. */
@@ -18,6 +19,9 @@ final class IssuedOutput {
     }
     Key issued = response.as(Key.class);
     String key = issued.requireSecret();
+    if (client.output() == ClientOptions.Output.TABLE) {
+      printTenant(spec, issued);
+    }
     CommandOutput.print(
         spec,
         switch (client.output()) {
@@ -26,5 +30,12 @@ final class IssuedOutput {
           case TABLE -> "Key %s, shown this once:%n%n  %s%n".formatted(issued.id(), key);
         });
     return ExitCode.OK.code();
+  }
+
+  /** Uses standard error, because scripts read the key from standard output. */
+  static void printTenant(CommandSpec spec, Key key) {
+    PrintWriter err = spec.commandLine().getErr();
+    err.println("The key belongs to tenant %s.".formatted(key.tenant()));
+    err.flush();
   }
 }

@@ -21,7 +21,8 @@ final class AccessCommandsTest {
   private static final String KEY =
       "tmk_cxwk7qccmf3984eq_IVruk6DC9TJboompMqnnxRpSRXIceAX2tiH32fr55px_2JkxBY";
   private static final String CREATED =
-      "{\"id\":\"cxwk7qccmf3984eq\",\"key\":\"%s\",\"in_force_on\":[\"n1\"]}".formatted(KEY);
+      "{\"id\":\"cxwk7qccmf3984eq\",\"key\":\"%s\",\"tenant\":\"acme\",\"in_force_on\":[\"n1\"]}"
+          .formatted(KEY);
 
   @TempDir private Path directory;
 
@@ -57,6 +58,23 @@ final class AccessCommandsTest {
       assertEquals(
           KEY + "\n",
           run("key", "create", "--role=monitor", "-o", "plain", "--endpoints", node.url()).out());
+    }
+  }
+
+  @Test
+  void aNewKeysTenantIsPrintedOnStandardErrorUnlessTheOutputIsForScripts() {
+    try (FakeNode node = FakeNode.answering(201, CREATED)) {
+      String endpoints = "--endpoints=" + node.url();
+      CommandRun expected =
+          new CommandRun(
+              0,
+              "Key cxwk7qccmf3984eq, shown this once:\n\n  " + KEY + "\n",
+              "The key belongs to tenant acme.\n");
+      assertEquals(expected, run("key", "create", "--role=admin", endpoints));
+      assertEquals(expected, run("key", "rotate", "cxwk7qccmf3984eq", endpoints));
+      assertEquals(
+          new CommandRun(0, KEY + "\n", ""),
+          run("key", "create", "--role=admin", "-o", "plain", endpoints));
     }
   }
 

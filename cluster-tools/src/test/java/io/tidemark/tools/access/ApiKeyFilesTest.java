@@ -48,13 +48,15 @@ final class ApiKeyFilesTest {
     ApiKeyText key =
         ApiKeyText.of(new AccessKeyId("m".repeat(16)), new byte[ApiKeyText.SECRET_BYTES]);
     Path file = directory.resolve("monitor.key");
-    String response = "{\"key\":\"%s\",\"id\":\"%s\"}".formatted(key.reveal(), key.id());
+    String response =
+        "{\"key\":\"%s\",\"id\":\"%s\",\"tenant\":\"acme\"}".formatted(key.reveal(), key.id());
     try (FakeNode node = FakeNode.answering(200, response)) {
       String[] create = {
         "key", "create", "--role", "monitor", "--save", file.toString(), "--endpoints", node.url()
       };
       CommandRun created = CommandRun.run(create);
       assertEquals(0, created.exit(), created.err());
+      assertEquals("The key belongs to tenant acme.\n", created.err());
       assertFalse(created.out().contains(key.reveal()), created.out());
       assertEquals(List.of(key.reveal()), Files.readAllLines(file));
       assertEquals("rw-r-----", PosixFilePermissions.toString(Files.getPosixFilePermissions(file)));
