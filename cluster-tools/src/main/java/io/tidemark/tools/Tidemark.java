@@ -106,7 +106,7 @@ public final class Tidemark implements Runnable {
                 .build());
     // Not setHelpSectionMap, which would apply the groups to the subcommands too.
     top.getHelpSectionMap().put(UsageMessageSpec.SECTION_KEY_COMMAND_LIST, new CommandGroups());
-    return CommandSetup.configure(top);
+    return EmptyArguments.refuseIn(CommandSetup.configure(top));
   }
 
   /**

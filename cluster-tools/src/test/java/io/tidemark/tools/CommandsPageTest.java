@@ -33,6 +33,9 @@ final class CommandsPageTest {
 
       Add `--help` to any command for its arguments, options and examples.
 
+      An empty option or argument is a usage error, so that an unset variable in `--tenant "$CUSTOMER"` can't select another tenant.
+      It is accepted only where it has a meaning, as in a reason, a search or an open date range. An empty `TIDEMARK_TENANT` counts as unset.
+
       | command | summary |
       | --- | --- |
       """;

@@ -10,6 +10,7 @@ import io.tidemark.tools.client.ApiCall;
 import io.tidemark.tools.client.ApiResult;
 import io.tidemark.tools.client.ClientOptions;
 import io.tidemark.tools.client.Failure;
+import io.tidemark.tools.client.MayBeEmpty;
 import io.tidemark.tools.output.CommandOutput;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -55,6 +56,7 @@ final class ApiKeyCreateCommand implements Callable<Integer> {
       description = "Restrict the key to these namespaces. A trailing * matches any suffix.")
   private List<String> namespaces = List.of();
 
+  @MayBeEmpty
   @Option(
       names = "--description",
       paramLabel = "TEXT",

@@ -21,6 +21,7 @@ public final class ClientOptions {
   @Spec(Target.MIXEE)
   private CommandSpec spec;
 
+  @MayBeEmpty(onlyAfterLastItem = true)
   @Option(
       names = "--endpoints",
       paramLabel = "URL",
@@ -32,6 +33,7 @@ public final class ClientOptions {
               + " default: ${DEFAULT-VALUE}).")
   private List<String> endpoints = List.of();
 
+  @MayBeEmpty
   @Option(
       names = "--ca-certificate",
       paramLabel = "FILE",

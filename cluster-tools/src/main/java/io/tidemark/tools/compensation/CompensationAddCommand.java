@@ -3,6 +3,7 @@ package io.tidemark.tools.compensation;
 import io.tidemark.http.api.transaction.AddCompensationRequest;
 import io.tidemark.tools.client.ApiCall;
 import io.tidemark.tools.client.ClientOptions;
+import io.tidemark.tools.client.MayBeEmpty;
 import io.tidemark.tools.client.UrlEncoding;
 import io.tidemark.tools.output.Fields;
 import io.tidemark.tools.transaction.AttemptOption;
@@ -35,6 +36,7 @@ final class CompensationAddCommand implements Callable<Integer> {
   @Parameters(index = "1", paramLabel = "URL", description = "The URL to POST to.")
   private String url = "";
 
+  @MayBeEmpty
   @Option(names = "--body", paramLabel = "TEXT", description = "The request body (default: {}).")
   private @Nullable String body;
 

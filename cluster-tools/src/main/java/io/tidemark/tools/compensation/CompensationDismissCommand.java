@@ -4,6 +4,7 @@ import io.tidemark.http.api.transaction.Reason;
 import io.tidemark.tools.client.ApiCall;
 import io.tidemark.tools.client.ClientOptions;
 import io.tidemark.tools.client.DryRunOption;
+import io.tidemark.tools.client.MayBeEmpty;
 import io.tidemark.tools.output.Fields;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -30,6 +31,7 @@ final class CompensationDismissCommand implements Callable<Integer> {
   @Parameters(paramLabel = "ID", description = "The compensation.")
   private String id = "";
 
+  @MayBeEmpty
   @Option(names = "--reason", required = true, paramLabel = "TEXT", description = "Why.")
   private String reason = "";
 

@@ -1,5 +1,6 @@
 package io.tidemark.tools.document;
 
+import io.tidemark.tools.client.MayBeEmpty;
 import io.tidemark.tools.namespace.NamespacePath;
 import io.tidemark.tools.output.Pages;
 import org.jspecify.annotations.Nullable;
@@ -21,21 +22,25 @@ final class DocumentSelection {
   @Option(names = "--series", paramLabel = "SERIES", description = "Only documents of this series.")
   private @Nullable String series;
 
+  @MayBeEmpty
   @Option(
       names = "--state",
       paramLabel = "STATE",
       description = "Only documents in this state: issued or cancelled.")
   private @Nullable String state;
 
+  @MayBeEmpty
   @Option(
       names = "--from",
       paramLabel = "DATE",
       description = "The first document date, such as 2026-12-01.")
   private @Nullable String from;
 
+  @MayBeEmpty
   @Option(names = "--to", paramLabel = "DATE", description = "The last document date, inclusive.")
   private @Nullable String to;
 
+  @MayBeEmpty
   @Option(
       names = "--order",
       paramLabel = "ORDER",

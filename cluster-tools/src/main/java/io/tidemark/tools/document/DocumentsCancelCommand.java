@@ -8,6 +8,7 @@ import io.tidemark.tools.client.ApiCall;
 import io.tidemark.tools.client.ApiResult;
 import io.tidemark.tools.client.ClientOptions;
 import io.tidemark.tools.client.DryRunOption;
+import io.tidemark.tools.client.MayBeEmpty;
 import io.tidemark.tools.client.UrlEncoding;
 import io.tidemark.tools.namespace.NamespacePath;
 import io.tidemark.tools.output.Fields;
@@ -63,6 +64,7 @@ final class DocumentsCancelCommand implements Callable<Integer> {
   @Option(names = "--id", paramLabel = "ID", description = "The document's ID, as printed.")
   private @Nullable String id;
 
+  @MayBeEmpty
   @Option(names = "--reason", paramLabel = "TEXT", description = "Shown in the gap report.")
   private @Nullable String reason;
 

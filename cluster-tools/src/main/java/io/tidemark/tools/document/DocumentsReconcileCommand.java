@@ -11,6 +11,7 @@ import io.tidemark.http.file.table.FileLimits;
 import io.tidemark.http.json.ApiJson;
 import io.tidemark.server.command.ExitCode;
 import io.tidemark.tools.client.ClientOptions;
+import io.tidemark.tools.client.MayBeEmpty;
 import io.tidemark.tools.output.CommandOutput;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -56,12 +57,14 @@ final class DocumentsReconcileCommand implements Callable<Integer> {
   @Option(names = "--series", paramLabel = "SERIES", description = "Only documents of this series.")
   private @Nullable String series;
 
+  @MayBeEmpty
   @Option(
       names = "--from",
       paramLabel = "DATE",
       description = "The first document date, such as 2026-12-01.")
   private @Nullable String from;
 
+  @MayBeEmpty
   @Option(names = "--to", paramLabel = "DATE", description = "The last document date, inclusive.")
   private @Nullable String to;
 

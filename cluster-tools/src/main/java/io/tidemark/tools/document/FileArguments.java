@@ -2,6 +2,7 @@ package io.tidemark.tools.document;
 
 import io.tidemark.http.file.document.FileOptions;
 import io.tidemark.http.file.table.FileContent;
+import io.tidemark.tools.client.MayBeEmpty;
 import java.io.FileInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -61,6 +62,7 @@ final class FileArguments {
               + " repeated.")
   private List<String> states = new ArrayList<>();
 
+  @MayBeEmpty
   @Option(
       names = "--cancelled-if",
       paramLabel = "COLUMN",

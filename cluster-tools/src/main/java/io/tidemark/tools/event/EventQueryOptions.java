@@ -1,5 +1,6 @@
 package io.tidemark.tools.event;
 
+import io.tidemark.tools.client.MayBeEmpty;
 import io.tidemark.tools.output.Pages;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
@@ -10,6 +11,7 @@ final class EventQueryOptions {
   @Option(names = "--newest", description = "List the newest events first.")
   private boolean newest;
 
+  @MayBeEmpty
   @Option(
       names = "--action",
       paramLabel = "NAME",
@@ -34,12 +36,14 @@ final class EventQueryOptions {
       description = "Only events caused by this request.")
   private @Nullable String requestId;
 
+  @MayBeEmpty
   @Option(
       names = "--from",
       paramLabel = "TIME",
       description = "The earliest time or UTC day, such as 2026-12-22T10:00:00Z or 2026-12-22.")
   private @Nullable String from;
 
+  @MayBeEmpty
   @Option(
       names = "--to",
       paramLabel = "TIME",

@@ -5,6 +5,7 @@ import io.tidemark.server.command.ExitCode;
 import io.tidemark.tools.client.ApiResult;
 import io.tidemark.tools.client.ClientOptions;
 import io.tidemark.tools.client.Failure;
+import io.tidemark.tools.client.MayBeEmpty;
 import io.tidemark.tools.output.CommandOutput;
 import java.io.BufferedWriter;
 import java.io.IOException;
@@ -37,6 +38,7 @@ final class EventsExportCommand implements Callable<Integer> {
   @Parameters(paramLabel = "FILE", description = "The file to write.")
   private Path file = Path.of("");
 
+  @MayBeEmpty
   @Option(
       names = "--after",
       paramLabel = "ID",

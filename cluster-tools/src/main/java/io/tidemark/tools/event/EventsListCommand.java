@@ -6,6 +6,7 @@ import io.tidemark.http.json.ApiJson;
 import io.tidemark.server.command.ExitCode;
 import io.tidemark.tools.client.ClientOptions;
 import io.tidemark.tools.client.Failure;
+import io.tidemark.tools.client.MayBeEmpty;
 import io.tidemark.tools.output.Columns;
 import io.tidemark.tools.output.CommandOutput;
 import io.tidemark.tools.output.Pages;
@@ -39,6 +40,7 @@ final class EventsListCommand implements Callable<Integer> {
   @Mixin private ClientOptions client;
   @Mixin private EventQueryOptions query;
 
+  @MayBeEmpty
   @Option(
       names = "--after",
       paramLabel = "ID",

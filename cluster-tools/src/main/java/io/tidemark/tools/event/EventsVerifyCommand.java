@@ -6,6 +6,7 @@ import io.tidemark.http.json.ApiJson;
 import io.tidemark.http.json.JsonErrors;
 import io.tidemark.server.command.ExitCode;
 import io.tidemark.tools.client.Failure;
+import io.tidemark.tools.client.MayBeEmpty;
 import io.tidemark.tools.output.CommandOutput;
 import java.io.IOException;
 import java.io.InputStream;
@@ -45,6 +46,7 @@ final class EventsVerifyCommand implements Callable<Integer> {
       description = "The event files, oldest first. They may be gzipped.")
   private List<Path> files = List.of();
 
+  @MayBeEmpty
   @Option(
       names = "--after",
       paramLabel = "ID",

@@ -6,6 +6,7 @@ import io.tidemark.http.api.namespace.GapReport;
 import io.tidemark.http.csv.CsvTable;
 import io.tidemark.tools.client.ApiCall;
 import io.tidemark.tools.client.ClientOptions;
+import io.tidemark.tools.client.MayBeEmpty;
 import io.tidemark.tools.output.CommandOutput;
 import io.tidemark.tools.output.CsvOptions;
 import io.tidemark.tools.output.CsvPages;
@@ -64,12 +65,14 @@ public final class GapsCommand implements Callable<Integer> {
       description = "The series to report (default: all).")
   private @Nullable String series;
 
+  @MayBeEmpty
   @Option(
       names = "--from",
       paramLabel = "DATE",
       description = "The first document date, such as 2026-12-01.")
   private @Nullable String from;
 
+  @MayBeEmpty
   @Option(names = "--to", paramLabel = "DATE", description = "The last document date, inclusive.")
   private @Nullable String to;
 

@@ -3,6 +3,7 @@ package io.tidemark.tools.namespace;
 import io.tidemark.http.api.namespace.ExplainRequest;
 import io.tidemark.tools.client.ApiCall;
 import io.tidemark.tools.client.ClientOptions;
+import io.tidemark.tools.client.MayBeEmpty;
 import io.tidemark.tools.output.Fields;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
@@ -37,6 +38,7 @@ final class GapsExplainCommand implements Callable<Integer> {
   @Parameters(index = "1", paramLabel = "FIRST", description = "The first missing ID.")
   private String first = "";
 
+  @MayBeEmpty
   @Parameters(
       index = "2",
       arity = "0..1",

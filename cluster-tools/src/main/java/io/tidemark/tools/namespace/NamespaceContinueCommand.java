@@ -4,6 +4,7 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import io.tidemark.http.api.namespace.ContinueRequest;
 import io.tidemark.tools.client.ApiCall;
 import io.tidemark.tools.client.ClientOptions;
+import io.tidemark.tools.client.MayBeEmpty;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -41,6 +42,7 @@ final class NamespaceContinueCommand implements Callable<Integer> {
       description = "The last ID of the other system, as printed.")
   private String after = "";
 
+  @MayBeEmpty
   @Option(
       names = "--reason",
       paramLabel = "TEXT",

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import io.tidemark.http.api.namespace.Namespace;
 import io.tidemark.http.api.namespace.NamespacePage;
 import io.tidemark.tools.client.ClientOptions;
+import io.tidemark.tools.client.MayBeEmpty;
 import io.tidemark.tools.output.Pages;
 import java.util.List;
 import java.util.Locale;
@@ -32,6 +33,7 @@ final class NamespaceListCommand implements Callable<Integer> {
   @Spec private CommandSpec spec;
   @Mixin private ClientOptions client;
 
+  @MayBeEmpty
   @Option(
       names = "--search",
       paramLabel = "TEXT",

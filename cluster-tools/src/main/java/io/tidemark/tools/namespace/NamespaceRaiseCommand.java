@@ -4,6 +4,7 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import io.tidemark.http.api.namespace.RaiseRequest;
 import io.tidemark.tools.client.ApiCall;
 import io.tidemark.tools.client.ClientOptions;
+import io.tidemark.tools.client.MayBeEmpty;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -38,12 +39,14 @@ final class NamespaceRaiseCommand implements Callable<Integer> {
           "The period whose mark to raise, such as 2026-11-22. Only for a sequence with reset.")
   private @Nullable String period;
 
+  @MayBeEmpty
   @Option(
       names = "--series",
       paramLabel = "SERIES",
       description = "The series whose mark to raise, if each has its own counter.")
   private @Nullable String series;
 
+  @MayBeEmpty
   @Option(
       names = "--reason",
       paramLabel = "TEXT",

@@ -1,6 +1,7 @@
 package io.tidemark.tools.output;
 
 import io.tidemark.http.csv.CsvFormat;
+import io.tidemark.tools.client.MayBeEmpty;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -21,6 +22,7 @@ public final class CsvOptions {
               + " they are.")
   private boolean excel;
 
+  @MayBeEmpty
   @Option(
       names = "--separator",
       paramLabel = "SEPARATOR",

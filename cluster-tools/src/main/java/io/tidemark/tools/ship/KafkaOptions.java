@@ -1,6 +1,7 @@
 package io.tidemark.tools.ship;
 
 import io.tidemark.node.support.certificate.TlsFiles;
+import io.tidemark.tools.client.MayBeEmpty;
 import java.io.IOException;
 import java.io.Reader;
 import java.nio.file.Files;
@@ -27,6 +28,7 @@ final class KafkaOptions {
               + " --command-config of Kafka's tools.")
   private @Nullable Path config;
 
+  @MayBeEmpty
   @Option(
       names = "--kafka-ca-certificate",
       paramLabel = "FILE",

@@ -5,6 +5,7 @@ import io.tidemark.node.config.HostPort;
 import io.tidemark.server.command.ExitCode;
 import io.tidemark.tools.client.ClientOptions;
 import io.tidemark.tools.client.Failure;
+import io.tidemark.tools.client.MayBeEmpty;
 import io.tidemark.tools.event.CheckpointLine;
 import io.tidemark.tools.event.EventFeed;
 import io.tidemark.tools.output.CommandOutput;
@@ -64,6 +65,7 @@ public final class ShipCommand implements Callable<Integer> {
       description = "Exit after shipping all current events; with 1 if some had expired.")
   private boolean once;
 
+  @MayBeEmpty
   @Option(
       names = "--accept-scope",
       paramLabel = "SCOPE",
@@ -72,12 +74,14 @@ public final class ShipCommand implements Callable<Integer> {
               + " filled with another one. Missing events stay missing.")
   private String acceptedScope = "";
 
+  @MayBeEmpty
   @Option(
       names = "--accept-cluster",
       paramLabel = "ID",
       description = "Add this cluster's events to a target that an unrelated cluster filled.")
   private String acceptedCluster = "";
 
+  @MayBeEmpty
   @Option(
       names = "--metrics",
       paramLabel = "HOST:PORT",

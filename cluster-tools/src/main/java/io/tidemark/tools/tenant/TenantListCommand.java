@@ -7,6 +7,7 @@ import io.tidemark.http.api.access.TenantQuotas;
 import io.tidemark.http.json.ApiNames;
 import io.tidemark.node.access.TenantState;
 import io.tidemark.tools.client.ClientOptions;
+import io.tidemark.tools.client.MayBeEmpty;
 import io.tidemark.tools.output.Pages;
 import java.util.List;
 import java.util.Locale;
@@ -42,6 +43,7 @@ final class TenantListCommand implements Callable<Integer> {
       description = "Only those in this state: active, suspended, deleted, purging or purged.")
   private @Nullable TenantState state;
 
+  @MayBeEmpty
   @Option(
       names = "--search",
       paramLabel = "TEXT",

@@ -12,6 +12,7 @@ import io.tidemark.server.command.ExitCode;
 import io.tidemark.tools.client.ApiCall;
 import io.tidemark.tools.client.ApiResult;
 import io.tidemark.tools.client.ClientOptions;
+import io.tidemark.tools.client.MayBeEmpty;
 import io.tidemark.tools.output.Columns;
 import io.tidemark.tools.output.CommandOutput;
 import io.tidemark.tools.output.CsvOptions;
@@ -61,9 +62,11 @@ final class TenantUsageCommand implements Callable<Integer> {
       description = "The tenant (default: all for root and cluster auditors, otherwise your own).")
   private @Nullable String name;
 
+  @MayBeEmpty
   @Option(names = "--from", paramLabel = "DATE", description = "The first day, such as 2026-12-01.")
   private @Nullable String from;
 
+  @MayBeEmpty
   @Option(names = "--to", paramLabel = "DATE", description = "The last day.")
   private @Nullable String to;
 

@@ -3,6 +3,7 @@ package io.tidemark.tools.transaction;
 import io.tidemark.tools.client.ApiCall;
 import io.tidemark.tools.client.ClientOptions;
 import io.tidemark.tools.client.DryRunOption;
+import io.tidemark.tools.client.MayBeEmpty;
 import io.tidemark.tools.output.Fields;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
@@ -16,6 +17,7 @@ final class EndOptions {
   @Parameters(paramLabel = "ID", description = "The transaction.")
   private String id = "";
 
+  @MayBeEmpty
   @Option(
       names = "--reason",
       paramLabel = "TEXT",

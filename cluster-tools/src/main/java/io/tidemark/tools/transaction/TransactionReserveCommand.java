@@ -6,6 +6,7 @@ import io.tidemark.http.api.transaction.TransactionRequest.Reservation;
 import io.tidemark.http.json.ApiNames;
 import io.tidemark.tools.client.ApiCall;
 import io.tidemark.tools.client.ClientOptions;
+import io.tidemark.tools.client.MayBeEmpty;
 import io.tidemark.tools.ids.CorrectsOptions;
 import io.tidemark.tools.output.Fields;
 import java.util.List;
@@ -50,6 +51,7 @@ final class TransactionReserveCommand implements Callable<Integer> {
       description = "Choose the transaction id yourself, which makes the command safe to retry.")
   private @Nullable String id;
 
+  @MayBeEmpty
   @Option(
       names = "--ref",
       paramLabel = "TEXT",
