@@ -43,6 +43,8 @@ import io.tidemark.crypto.MasterKey;
 import io.tidemark.files.DurableFiles;
 import io.tidemark.node.config.HostPort;
 import io.tidemark.node.recovery.restore.ExactRestorePlan;
+import io.tidemark.node.config.identity.DataDirectory;
+import io.tidemark.node.config.identity.StartRefusedException;
 import io.tidemark.node.recovery.restore.RestoredDirectory;
 import io.tidemark.period.Reset;
 import io.tidemark.snapshot.SnapshotFile;
@@ -220,7 +222,9 @@ final class SnapshotRestoreCommandTest {
         IOException.class,
         () -> RestoredDirectory.write(SnapshotSource.of(backup), ofAnotherFile, data, NODE, null));
 
-    assertEquals(List.of(data.resolve("lock"), lost), DurableFiles.list(data));
+    assertEquals(
+        List.of(data.resolve("lock"), lost, data.resolve("replica")), DurableFiles.list(data));
+    assertThrows(StartRefusedException.class, () -> DataDirectory.open(data, NODE).close());
     assertTrue(Files.exists(recovered));
     CommandRun again = restore(backup);
     assertEquals(0, again.exit(), again::toString);

@@ -254,7 +254,7 @@ public final class DataDirectory implements AutoCloseable {
       if (Files.exists(file.in(root))) {
         throw new StartRefusedException(
             Kind.CONFLICT,
-            "data directory %s has '%s' but no identity file; restore the file from a copy, or empty the directory and re-add the node as a new peer"
+            "data directory %s has '%s' but no identity file; if a restore failed here, repeat it; otherwise restore the file from a copy, or empty the directory and re-add the node as a new peer"
                 .formatted(root, file.in(root).getFileName()));
       }
     }

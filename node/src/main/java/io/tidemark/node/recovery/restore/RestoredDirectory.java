@@ -1,5 +1,7 @@
 package io.tidemark.node.recovery.restore;
 
+import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
+
 import io.tidemark.core.value.NodeName;
 import io.tidemark.crypto.MasterKey;
 import io.tidemark.files.DurableFiles;
@@ -18,6 +20,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -29,7 +32,8 @@ public final class RestoredDirectory {
 
   /**
    * Writes the directory. The identity file is written last, so a node refuses to start on an
-   * interrupted restore. A restore that fails deletes what it wrote, so it can be repeated.
+   * interrupted restore. A restore that fails leaves only an empty {@code replica} directory. It can
+   * be repeated, but no node starts there and forms a new cluster, which would repeat IDs.
    *
    * @param backup may be encrypted
    * @param directory may be missing, or have files that are not a {@link NodeFile}
@@ -46,6 +50,7 @@ public final class RestoredDirectory {
       @Nullable MasterKey master)
       throws StartRefusedException, IOException {
     requireUnused(directory);
+    Files.deleteIfExists(NodeFile.REPLICA.in(directory));
     try (DataDirectory home = DataDirectory.open(directory, node)) {
       // Again under the lock, so that a failure deletes only what this call wrote.
       requireUnused(directory);
@@ -71,7 +76,11 @@ public final class RestoredDirectory {
 
   /** Refuses a directory that has a node's files. Those of others don't matter. */
   public static void requireUnused(Path directory) throws StartRefusedException, IOException {
-    List<Path> found = NodeFile.foundIn(directory);
+    List<Path> found = new ArrayList<>(NodeFile.foundIn(directory));
+    Path replica = NodeFile.REPLICA.in(directory);
+    if (Files.isDirectory(replica, NOFOLLOW_LINKS) && DurableFiles.list(replica).isEmpty()) {
+      found.remove(replica);
+    }
     if (!found.isEmpty()) {
       throw new StartRefusedException(
           Kind.CONFLICT,
@@ -92,7 +101,7 @@ public final class RestoredDirectory {
         DurableFiles.fsyncDirectory(directory);
       }
       Files.deleteIfExists(Path.of(identity + ".tmp"));
-      DurableFiles.deleteTree(NodeFile.REPLICA.in(directory));
+      DurableFiles.deleteContents(NodeFile.REPLICA.in(directory));
     } catch (IOException | UncheckedIOException e) {
       failure.addSuppressed(e); // The next attempt names what is left.
     }
