@@ -4,7 +4,7 @@ import io.tidemark.server.TidemarkServer;
 import io.tidemark.tools.client.MayBeEmpty;
 import java.io.PrintWriter;
 import java.lang.reflect.Field;
-import org.jspecify.annotations.Nullable;
+import java.util.Arrays;
 import picocli.CommandLine;
 import picocli.CommandLine.IExecutionStrategy;
 import picocli.CommandLine.IParameterExceptionHandler;
@@ -82,25 +82,16 @@ final class EmptyArguments implements IExecutionStrategy, IParameterExceptionHan
   }
 
   private static boolean isRefused(CommandSpec command, ArgSpec argument, String value) {
-    if (!hasEmptyItem(argument, value) || takesNodeSettings(command)) {
-      return false;
-    }
-    MayBeEmpty mark = markOf(argument);
-    return mark == null
-        || (mark.onlyAfterLastItem() && hasEmptyItem(argument, value.replaceFirst(",+$", "")));
+    return hasEmptyItem(argument, value) && !mayBeEmpty(argument) && !takesNodeSettings(command);
   }
 
-  /** Splits the value again, because the parser drops trailing empty items: "," is no item. */
+  /** A list may end with a comma. A lone comma would be a list of nothing, which often means all. */
   private static boolean hasEmptyItem(ArgSpec argument, String value) {
     if (argument.splitRegex().isEmpty()) {
       return value.isBlank();
     }
-    for (String item : value.split(argument.splitRegex(), -1)) {
-      if (item.isBlank()) {
-        return true;
-      }
-    }
-    return false;
+    String[] items = value.replaceFirst(",+$", "").split(argument.splitRegex(), -1);
+    return Arrays.stream(items).anyMatch(String::isBlank);
   }
 
   /** A node validates its own settings, and {@code config} must agree with it. */
@@ -114,10 +105,9 @@ final class EmptyArguments implements IExecutionStrategy, IParameterExceptionHan
         : takesNodeSettings(parent);
   }
 
-  private static @Nullable MayBeEmpty markOf(ArgSpec argument) {
+  private static boolean mayBeEmpty(ArgSpec argument) {
     return argument.userObject() instanceof Field field
-        ? field.getAnnotation(MayBeEmpty.class)
-        : null;
+        && field.isAnnotationPresent(MayBeEmpty.class);
   }
 
   /** Doesn't quote the value, because a list of endpoints may hold a password. */

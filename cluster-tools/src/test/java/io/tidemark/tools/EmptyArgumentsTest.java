@@ -128,8 +128,8 @@ final class EmptyArgumentsTest {
   @Test
   void aListWithAnEmptyItemIsRefused() {
     try (FakeNode node = FakeNode.answering(200, "{}")) {
-      // A lone comma used to be an empty list, which made a key for all namespaces.
-      for (String list : List.of(",", "a,", ",a", "a, ,b")) {
+      // A lone comma would be an empty list, which makes a key for all namespaces.
+      for (String list : List.of(",", ",a", "a, ,b")) {
         CommandRun refused =
             run("key", "create", "--role=admin", "--namespace", list, "--endpoints", node.url());
         assertEquals(2, refused.exit(), list);
@@ -141,7 +141,7 @@ final class EmptyArgumentsTest {
   }
 
   @Test
-  void endpointsMayEndWithAComma() {
+  void aListMayEndWithAComma() {
     try (FakeNode node = FakeNode.answering(200, "{\"keys\":[]}")) {
       assertEquals(0, run("key", "list", "--endpoints", node.url() + ",").exit());
       assertTrue(run("key", "list", "--endpoints", ",").err().contains(CAUSE));

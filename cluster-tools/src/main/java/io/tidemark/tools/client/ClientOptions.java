@@ -21,7 +21,6 @@ public final class ClientOptions {
   @Spec(Target.MIXEE)
   private CommandSpec spec;
 
-  @MayBeEmpty(onlyAfterLastItem = true)
   @Option(
       names = "--endpoints",
       paramLabel = "URL",

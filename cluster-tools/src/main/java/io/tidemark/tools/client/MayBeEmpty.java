@@ -13,8 +13,4 @@ import java.lang.annotation.Target;
  */
 @Retention(RetentionPolicy.RUNTIME)
 @Target(ElementType.FIELD)
-public @interface MayBeEmpty {
-
-  /** Whether only the end of a list may be empty, as in {@code a,b,}. */
-  boolean onlyAfterLastItem() default false;
-}
+public @interface MayBeEmpty {}
