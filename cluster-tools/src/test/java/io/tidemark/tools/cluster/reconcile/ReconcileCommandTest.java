@@ -99,7 +99,8 @@ final class ReconcileCommandTest {
           List.of("", "n1", "n1=h1", "n1=0.0.0.0:7400", ONE + "," + ONE, ONE + ",n2=h1:7400")) {
         CommandRun run = reconcile(node.url(), voters);
         assertEquals(ExitCode.USAGE.code(), run.exit(), voters);
-        assertTrue(run.err().contains("--voters: "), run::err);
+        assertTrue(
+            run.err().contains(voters.isEmpty() ? "--voters is empty" : "--voters: "), run::err);
       }
       assertEquals(List.of(), node.calls());
     }
