@@ -39,11 +39,9 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.parallel.Isolated;
 
 /** Encrypts real Raft members, changes their keys, and searches their files. */
 @Tag("slow")
-@Isolated("Expects one leader throughout, which a starved JVM would not keep")
 final class EncryptionKeyChangeTest {
   private static final String MARKER = "a-process-nonce-that-is-secret";
 
@@ -147,7 +145,7 @@ final class EncryptionKeyChangeTest {
   }
 
   private void start(int size, MasterKey... keys) throws Exception {
-    cluster = new TestCluster(home, size);
+    cluster = new TestCluster(home, size).ledBy(1);
     for (Member member : cluster.members()) {
       member.useStores(StoreFactory.hybrid(1 << 28));
       member.useKeys(keys);

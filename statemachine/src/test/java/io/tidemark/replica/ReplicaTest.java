@@ -50,10 +50,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.parallel.Isolated;
 
 /** A replica without a Raft server. The test supplies the log entries. */
-@Isolated("Expects one leader throughout, which a starved JVM would not keep")
 class ReplicaTest {
 
   private static final String CLUSTER = TestCluster.GROUP_ID.getUuid().toString();

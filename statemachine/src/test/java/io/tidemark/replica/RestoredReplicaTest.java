@@ -37,11 +37,9 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.parallel.Isolated;
 
 /** A Raft group that starts from the state of a backup. */
 @Tag("slow")
-@Isolated("Expects one leader throughout, which a starved JVM would not keep")
 class RestoredReplicaTest {
 
   private static final String OLD = "4d0c1f5e-8d7b-4e2a-9c3f-0123456789ab";
@@ -92,7 +90,7 @@ class RestoredReplicaTest {
 
   @Test
   void itsLogContinuesAcrossRestartsAndASnapshotInstallation() throws Exception {
-    try (TestCluster cluster = new TestCluster(home, 3)) {
+    try (TestCluster cluster = new TestCluster(home, 3).ledBy(1)) {
       for (Member member : cluster.members()) {
         restore(member.replicaDirectory());
       }

@@ -34,12 +34,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.parallel.Isolated;
 
 /** Every entry that a follower acknowledges is on its disk. */
 @Timeout(120)
 @Tag("slow")
-@Isolated("Expects one leader throughout, which a starved JVM would not keep")
 class AcknowledgementTest {
 
   private static final long TERM = 1_000;
@@ -52,7 +50,7 @@ class AcknowledgementTest {
   /** A leader resends with more entries while the first request is in flight. */
   @Test
   void entriesThatALongerRequestAddsAreStoredBeforeTheyAreAcknowledged() throws Exception {
-    try (TestCluster cluster = new TestCluster(home, 3)) {
+    try (TestCluster cluster = new TestCluster(home, 3).ledBy(2)) {
       Member follower = cluster.member(1);
       follower.start(cluster.group());
       RaftServer server = GuardedGrpc.guard(follower.server());
@@ -77,7 +75,7 @@ class AcknowledgementTest {
    */
   @Test
   void entriesInMemoryAreFsyncedBeforeTheyAreAcknowledged() throws Exception {
-    try (TestCluster cluster = new TestCluster(home, 3)) {
+    try (TestCluster cluster = new TestCluster(home, 3).ledBy(2)) {
       Member follower = cluster.member(1);
       follower.start(cluster.group());
       RaftServer server = GuardedGrpc.guard(follower.server());
@@ -101,7 +99,7 @@ class AcknowledgementTest {
    */
   @Test
   void aDeposedLeadersSnapshotDoesNotBringBackItsConfiguration() throws Exception {
-    try (TestCluster cluster = new TestCluster(home, 3)) {
+    try (TestCluster cluster = new TestCluster(home, 3).ledBy(2)) {
       Member follower = cluster.member(1);
       follower.start(cluster.group());
       RaftServer server = GuardedGrpc.guard(follower.server());
@@ -125,7 +123,7 @@ class AcknowledgementTest {
   /** Otherwise another cluster's leader would see a foreign term and step down. */
   @Test
   void requestsForAnotherGroupAreRefusedAsRatisRefusesThem() throws Exception {
-    try (TestCluster cluster = new TestCluster(home, 3)) {
+    try (TestCluster cluster = new TestCluster(home, 3).ledBy(2)) {
       Member follower = cluster.member(1);
       follower.start(cluster.group());
       RaftServer server = GuardedGrpc.guard(follower.server());
@@ -155,7 +153,7 @@ class AcknowledgementTest {
   /** No leader runs here, so no message could bring the commit index. */
   @Test
   void aKnownCommitIsAppliedWithoutAMessageIfItsTermMatches() throws Exception {
-    try (TestCluster cluster = new TestCluster(home, 3)) {
+    try (TestCluster cluster = new TestCluster(home, 3).ledBy(2)) {
       Member follower = cluster.member(1);
       follower.start(cluster.group());
       RaftServer server = GuardedGrpc.guard(follower.server());

@@ -23,12 +23,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.parallel.Isolated;
 
 /** The log stays bounded, and a member that was down for long catches up from a snapshot. */
 @Timeout(3_600)
 @Tag("slow")
-@Isolated("Expects one leader throughout, which a starved JVM would not keep")
 class BoundedLogTest {
 
   private static final SnapshotBounds BOUNDS = new SnapshotBounds(10_000, 20_000, 10_000, 5_000);
@@ -42,7 +40,7 @@ class BoundedLogTest {
 
   @BeforeEach
   void start() throws IOException {
-    cluster = new TestCluster(home, 3);
+    cluster = new TestCluster(home, 3).ledBy(1);
     for (Member member : cluster.members()) {
       member.start(cluster.group(), BOUNDS);
     }

@@ -17,10 +17,8 @@ import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.protocol.SetConfigurationRequest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.parallel.Isolated;
 
 /** A member joins as a listener, and is then promoted to voter. */
-@Isolated("Expects one leader throughout, which a starved JVM would not keep")
 class ConfigurationTest {
 
   @TempDir Path home;
@@ -28,10 +26,11 @@ class ConfigurationTest {
   @Test
   void aListenerHasTheStateButIsNoVoterUntilItIsPromoted() throws Exception {
     RaftPeer joining = TestCluster.peer("n2");
-    try (TestCluster cluster = new TestCluster(home, 1).started();
+    try (TestCluster cluster = new TestCluster(home, 1).ledBy(1).started();
         Member listener = new Member(joining, home.resolve("n2"))) {
       Member first = cluster.leader();
       cluster.register(0, 3);
+      listener.appointAsFollower();
       // It stays passive until the leader sends it the configuration.
       listener.start(RaftGroup.valueOf(TestCluster.GROUP_ID));
       change(

@@ -33,14 +33,12 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.parallel.Isolated;
 
 /**
  * Faults that halt a node. The fault handler in these tests returns, so they can also check what
  * happens afterwards.
  */
 @Tag("slow")
-@Isolated("Expects one leader throughout, which a starved JVM would not keep")
 class FaultTest {
 
   @TempDir Path home;
@@ -51,7 +49,7 @@ class FaultTest {
   @BeforeEach
   void start() throws Exception {
     store = new FailingStore(new MemoryStore());
-    cluster = new TestCluster(home, 1);
+    cluster = new TestCluster(home, 1).ledBy(1);
     member = cluster.only();
     member.useStores(directory -> store);
     member.start(cluster.group());

@@ -13,11 +13,9 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.parallel.Isolated;
 
 /** Transfers of leadership to a member that is down. */
 @Tag("slow")
-@Isolated("Expects one leader throughout, which a starved JVM would not keep")
 @Timeout(120)
 final class LeadershipTransferTest {
 
@@ -28,7 +26,7 @@ final class LeadershipTransferTest {
 
   @Test
   void theRequestToTheSuccessorFailsWithoutAnException() throws Exception {
-    try (TestCluster cluster = new TestCluster(home, 3).started()) {
+    try (TestCluster cluster = new TestCluster(home, 3).ledBy(1).started()) {
       Member leader = cluster.leader();
       Member down = cluster.follower();
       down.stop();
@@ -49,7 +47,7 @@ final class LeadershipTransferTest {
 
   @Test
   void theClusterAcceptsEntriesAfterFailedTransfers() throws Exception {
-    try (TestCluster cluster = new TestCluster(home, 3).started()) {
+    try (TestCluster cluster = new TestCluster(home, 3).ledBy(1).started()) {
       cluster.register(0, 1);
       cluster.awaitEqual();
       Member leader = cluster.leader();

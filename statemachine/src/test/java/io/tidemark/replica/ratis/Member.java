@@ -19,6 +19,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.apache.ratis.conf.RaftProperties;
 import org.apache.ratis.grpc.GrpcConfigKeys;
@@ -26,8 +27,12 @@ import org.apache.ratis.protocol.RaftGroup;
 import org.apache.ratis.protocol.RaftGroupMemberId;
 import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.RaftServerConfigKeys;
+import org.apache.ratis.server.RaftServerConfigKeys.LeaderElection;
+import org.apache.ratis.server.RaftServerConfigKeys.Rpc;
 import org.apache.ratis.server.storage.RaftStorage;
 import org.apache.ratis.util.LifeCycle;
+import org.apache.ratis.util.TimeDuration;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -39,10 +44,13 @@ public final class Member implements AutoCloseable {
 
   private static final SnapshotBounds BOUNDS = new SnapshotBounds(20, Long.MAX_VALUE, 0, 0);
 
+  private static final TimeDuration LONGER_THAN_A_TEST = TimeDuration.valueOf(1, TimeUnit.HOURS);
+
   private final RaftPeer peer;
   private final Path home;
   private final StallingFsync directoryFsync = new StallingFsync();
   private int segmentBytes = SEGMENT_BYTES;
+  private Consumer<RaftProperties> elections = properties -> {};
   private Consumer<RaftProperties> changes = properties -> {};
   private StoreFactory stores = directory -> new MemoryStore();
   private volatile List<MasterKey> masterKeys = List.of();
@@ -61,6 +69,27 @@ public final class Member implements AutoCloseable {
     int electionMillisMin = members == 1 ? 100 : 600;
     return new RaftSettings(
         raftDirectory(), electionMillisMin, 2 * electionMillisMin, segmentBytes);
+  }
+
+  /** Campaigns and sends heartbeats as usual, but keeps leading while the JVM is starved. */
+  void appointAsLeader() {
+    elections =
+        properties -> {
+          Rpc.setFirstElectionTimeoutMax(properties, Rpc.timeoutMax(properties));
+          Rpc.setTimeoutMax(properties, LONGER_THAN_A_TEST);
+          LeaderElection.setLeaderStepDownWaitTime(properties, LONGER_THAN_A_TEST);
+          // Ratis assumes that a joining member has already been silent for one election timeout.
+          RaftServerConfigKeys.setStagingTimeout(properties, LONGER_THAN_A_TEST.multiply(2));
+        };
+  }
+
+  /** Votes, but never campaigns. */
+  void appointAsFollower() {
+    elections =
+        properties -> {
+          Rpc.setTimeoutMin(properties, LONGER_THAN_A_TEST);
+          Rpc.setTimeoutMax(properties, LONGER_THAN_A_TEST.multiply(2));
+        };
   }
 
   void useSegmentsOf(int bytes) {
@@ -98,6 +127,7 @@ public final class Member implements AutoCloseable {
             replicaDirectory(), stores, () -> masterKeys, bounds, faults, listener, listener);
     machine.useDirectoryFsync(directoryFsync);
     RaftProperties properties = settings(group.getPeers().size()).toProperties();
+    elections.accept(properties);
     changes.accept(properties);
     GrpcConfigKeys.Server.setHost(properties, "127.0.0.1");
     GrpcConfigKeys.Server.setPort(properties, TestCluster.portOf(peer));

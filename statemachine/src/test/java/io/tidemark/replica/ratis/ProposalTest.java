@@ -18,10 +18,8 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.parallel.Isolated;
 
 /** How a single member handles requests. */
-@Isolated("Expects one leader throughout, which a starved JVM would not keep")
 class ProposalTest {
 
   @TempDir static Path home;
@@ -30,7 +28,7 @@ class ProposalTest {
 
   @BeforeAll
   static void start() throws Exception {
-    cluster = new TestCluster(home, 1).started();
+    cluster = new TestCluster(home, 1).ledBy(1).started();
     member = cluster.leader();
   }
 

@@ -23,14 +23,12 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Starts a member on a damaged or modified directory. */
 @Tag("slow")
-@Isolated("Expects one leader throughout, which a starved JVM would not keep")
 class RecoveryTest {
 
   private static final int REGISTERED = 60;
@@ -47,7 +45,7 @@ class RecoveryTest {
   /** A directory with two snapshots, a log that was purged, and entries after the snapshot. */
   @BeforeAll
   static void runTwice() throws Exception {
-    try (TestCluster cluster = new TestCluster(kept, 1).started()) {
+    try (TestCluster cluster = new TestCluster(kept, 1).ledBy(1).started()) {
       Member member = cluster.only();
       registerPastASnapshot(cluster, 0);
       registerPastASnapshot(cluster, PAST_A_SNAPSHOT);
@@ -236,7 +234,7 @@ class RecoveryTest {
       }
     }
     damage.to(home.resolve("n1"));
-    return new TestCluster(home, 1);
+    return new TestCluster(home, 1).ledBy(1);
   }
 
   private static Arguments damage(String what, Damage damage) {

@@ -27,11 +27,9 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.parallel.Isolated;
 
 /** Replication among three members. */
 @Tag("slow")
-@Isolated("Expects one leader throughout, which a starved JVM would not keep")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class ReplicationTest {
 
@@ -40,7 +38,7 @@ class ReplicationTest {
 
   @BeforeAll
   static void start() throws Exception {
-    cluster = new TestCluster(home, 3);
+    cluster = new TestCluster(home, 3).ledBy(1);
     for (Member member : cluster.members()) {
       member.startWithoutSnapshots(cluster.group());
     }
@@ -92,7 +90,7 @@ class ReplicationTest {
 
   @Test
   void aReplayInBatchesKeepsTheMarkAndReportsEveryEntry(@TempDir Path other) throws Exception {
-    try (TestCluster own = new TestCluster(other, 1)) {
+    try (TestCluster own = new TestCluster(other, 1).ledBy(1)) {
       Member member = own.only();
       member.startWithoutSnapshots(own.group());
       Reservations reservations = Reservations.begin(own);
@@ -113,7 +111,7 @@ class ReplicationTest {
 
   @Test
   void aFollowerCatchesUpWithMoreEntriesThanOneRequestHolds(@TempDir Path other) throws Exception {
-    try (TestCluster own = new TestCluster(other, 3)) {
+    try (TestCluster own = new TestCluster(other, 3).ledBy(1)) {
       own.member(1).startWithoutSnapshots(own.group());
       own.member(2).startWithoutSnapshots(own.group());
       own.register(0, 1);
@@ -140,7 +138,7 @@ class ReplicationTest {
 
   @Test
   void commitsContinueWhicheverFollowerStops(@TempDir Path other) throws Exception {
-    try (TestCluster own = new TestCluster(other, 3).started()) {
+    try (TestCluster own = new TestCluster(other, 3).ledBy(1).started()) {
       int registered = 0;
       List<Member> followers = new ArrayList<>(own.members());
       followers.remove(own.leader());

@@ -46,6 +46,18 @@ public final class TestCluster implements AutoCloseable {
     peers.forEach(peer -> members.add(new Member(peer, home.resolve(peer.getId().toString()))));
   }
 
+  /**
+   * Makes one member the only possible leader, so that other tests can run at the same time without
+   * causing an election. Call it before the members start.
+   *
+   * @param number 1 for n1
+   */
+  public TestCluster ledBy(int number) {
+    members.forEach(Member::appointAsFollower);
+    member(number).appointAsLeader();
+    return this;
+  }
+
   static RaftPeer peer(String name) {
     return RaftPeer.newBuilder()
         .setId(name)

@@ -13,10 +13,8 @@ import java.nio.file.Path;
 import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.parallel.Isolated;
 
 /** Snapshots are taken concurrently with the apply thread. */
-@Isolated("Expects one leader throughout, which a starved JVM would not keep")
 class SnapshotTest {
 
   @TempDir Path home;
@@ -26,7 +24,7 @@ class SnapshotTest {
     FailingStore store = new FailingStore(new MemoryStore());
     CountDownLatch stall = new CountDownLatch(1);
     store.stallSnapshots(stall);
-    try (TestCluster cluster = new TestCluster(home, 1)) {
+    try (TestCluster cluster = new TestCluster(home, 1).ledBy(1)) {
       Member member = cluster.only();
       member.useStores(directory -> store);
       member.start(cluster.group());
