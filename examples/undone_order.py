@@ -4,6 +4,7 @@
 Starts three nodes of Tidemark, a payment and a stock service, and an order service that is killed.
 
 usage: undone_order.py [PORT]     (the first of five for HTTP; the nodes take three more, from PORT + 100 on)
+       undone_order.py URL...     (uses the nodes of a running demo instead, and replaces its root key)
 """
 import base64
 import hashlib
@@ -86,7 +87,7 @@ def take_order(cluster, payment, stock, fate):
     """Registers each step's compensation before executing the step."""
     transaction = f"{cluster}/v1/transactions/{ORDER}"
     dies = fate == "dies"
-    opened = call("PUT", transaction, {"reserve": [{"namespace": "invoices"}], "ttl": "3s" if dies else "5m"})
+    opened = call("PUT", transaction, {"reserve": [{"namespace": "order-invoices"}], "ttl": "3s" if dies else "5m"})
     ours = {"attempt": opened["attempt"]}  # Refused once another worker has opened it again.
     say("order", f"opens {ORDER}")
     for service in (payment, stock):
@@ -100,8 +101,8 @@ def take_order(cluster, payment, stock, fate):
     say("order", f"commits {ORDER}, which has invoice {invoice}")
 
 
-def wait_for(what, started, process):
-    while time.time() < started + SECONDS_MAX and process.poll() is None:
+def wait_for(what, started, processes):
+    while time.time() < started + SECONDS_MAX and all(each.poll() is None for each in processes):
         try:
             if what():
                 return
@@ -111,36 +112,36 @@ def wait_for(what, started, process):
     sys.exit("undone_order.py: gave up waiting")
 
 
-def main(port):
-    nodes = [f"http://localhost:{port + i}" for i in range(3)]
+def main(port=18280, running=()):
+    nodes = running or [f"http://localhost:{port + i}" for i in range(3)]
     payment, stock = (f"http://localhost:{port + i}" for i in (3, 4))
     started = time.time()
     processes = []
     with tempfile.TemporaryDirectory(ignore_cleanup_errors=True) as work:
         try:
-            demo = subprocess.Popen(
-                [TIDEMARK, "demo", f"--http-port={port}", f"--raft-port={port + 100}", f"--data-dir={work}/nodes"],
-                stdout=subprocess.DEVNULL)
-            processes.append(demo)
+            if not running:
+                processes.append(subprocess.Popen(
+                    [TIDEMARK, "demo", f"--http-port={port}", f"--raft-port={port + 100}", f"--data-dir={work}/nodes"],
+                    stdout=subprocess.DEVNULL))
             for node in nodes:
-                wait_for(lambda: urllib.request.urlopen(node + "/health/readiness", timeout=2), started, demo)
+                wait_for(lambda: urllib.request.urlopen(node + "/health/readiness", timeout=2), started, processes)
             root = subprocess.run(
                 [TIDEMARK, "access", "reset", "--yes", "--endpoints", nodes[0]],
                 check=True, capture_output=True, text=True).stdout.strip()
-            call("PUT", nodes[0] + "/v1/namespaces/invoices", {"kind": "sequence"})
+            call("PUT", nodes[0] + "/v1/namespaces/order-invoices", {"kind": "sequence"})
             os.environ["BEGUN"] = str(time.time())
             for name, url in (("payment", payment), ("stock", stock)):
                 secret = call("PUT", f"{nodes[0]}/v1/destinations/{name}", {"url": url + "/undo"}, root)["secret"]
                 processes.append(subprocess.Popen(
                     [sys.executable, __file__, name, url.rpartition(":")[2]], env=os.environ | {"SECRET": secret}))
             for url in (payment, stock):
-                wait_for(lambda: is_open(url), started, demo)
+                wait_for(lambda: is_open(url), started, processes)
             order = [sys.executable, __file__, "order", nodes[0], payment, stock]
             subprocess.run([*order, "dies"], check=False)
             say("", "(the transaction expires, and only the cluster notices)")
-            undone = f"{nodes[1]}/v1/compensations?state=done&transaction={ORDER}"
+            undone = f"{nodes[-1]}/v1/compensations?state=done&transaction={ORDER}"
             wait_for(lambda: len(json.load(urllib.request.urlopen(undone, timeout=10))["compensations"]) == 2,
-                     started, demo)
+                     started, processes)
             say("", f"(everything that was done for {ORDER} is undone, so it can be taken again)")
             subprocess.run([*order, "lives"], check=True)
         finally:
@@ -160,8 +161,12 @@ if __name__ == "__main__":
     match sys.argv[1:]:
         case ["order", *arguments]:
             take_order(*arguments)
+        case [url, *_] as urls if "://" in url:
+            main(running=urls)
         case [name, port]:
             Service.name, Service.secret = name, os.environ["SECRET"]
             HTTPServer(("localhost", int(port)), Service).serve_forever()
-        case arguments:
-            main(int(arguments[0]) if arguments else 18280)
+        case [port, *_]:
+            main(int(port))
+        case _:
+            main()
