@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** An operator's path from enabling the archive in a directory to an exact restore. */
-@Tag("slow")
+@Tag("release")
 final class ArchiveIT {
 
   private static final String TRANSACTION = "/v1/transactions/open";

@@ -105,6 +105,7 @@ final class FormationIT {
   }
 
   @Test
+  @Tag("release")
   void twoWipedNodesDoNotFormASecondClusterAndReportWhy() {
     cluster.startAll();
     cluster.awaitAllReady();

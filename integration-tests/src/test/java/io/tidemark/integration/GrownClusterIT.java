@@ -11,7 +11,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 
 /** A cluster that began as one node, whose settings still name only itself. */
 @ExtendWith(ClusterLogs.class)
-@Tag("slow")
+@Tag("release")
 final class GrownClusterIT {
 
   @AutoClose private final RealCluster cluster = RealCluster.of(1, 1);

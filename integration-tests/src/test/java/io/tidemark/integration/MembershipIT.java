@@ -18,7 +18,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 
 /** Members come and go under load, by the command of the operator's guide. */
 @ExtendWith(ClusterLogs.class)
-@Tag("slow")
+@Tag("release")
 final class MembershipIT {
 
   private static final double RESERVATION_GAP_MILLIS_MAX = 5_000;
@@ -28,7 +28,6 @@ final class MembershipIT {
   private int commands;
 
   @Test
-  @Tag("release")
   void replacingEveryOriginalNodeFailsNoRequest() {
     begin();
     List<RealNode> all = cluster.everyone();

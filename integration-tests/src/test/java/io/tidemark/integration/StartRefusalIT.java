@@ -57,6 +57,7 @@ final class StartRefusalIT {
   }
 
   @Test
+  @Tag("release")
   void onTheDirectoryOfAnotherCluster() {
     node.kill();
     SortedMap<String, String> before = contents(node.dataDir());
@@ -72,6 +73,7 @@ final class StartRefusalIT {
   }
 
   @Test
+  @Tag("release")
   void onTheDirectoryOfAnotherNode() {
     node.kill();
     SortedMap<String, String> before = contents(node.dataDir());
@@ -82,6 +84,7 @@ final class StartRefusalIT {
   }
 
   @Test
+  @Tag("release")
   void onATakenPort() throws IOException {
     for (int offset = 0; offset < 2; offset++) {
       try (ServerSocket taken = new ServerSocket()) {
