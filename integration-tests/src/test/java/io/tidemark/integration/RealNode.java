@@ -127,8 +127,11 @@ final class RealNode {
     arguments.add("--exit-on-stdin-close");
     Map<String, String> environment = new HashMap<>(variables);
     if (!Scale.FULL && launcher.equals(RealProcess.launcher())) {
-      // A node lives for seconds here, too briefly to recover the CPU time that C2 takes.
-      environment.putIfAbsent("TIDEMARK_JAVA_OPTS", "-XX:TieredStopAtLevel=1");
+      // A node lives for seconds here, too briefly to recover the CPU time that C2 takes, or
+      // that of C1's deeper inlining.
+      environment.putIfAbsent(
+          "TIDEMARK_JAVA_OPTS",
+          "-XX:TieredStopAtLevel=1 -XX:C1MaxInlineSize=10 -XX:C1MaxInlineLevel=3");
     }
     process = RealProcess.start(launcher, log(), environment, arguments);
   }
