@@ -35,11 +35,10 @@
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <!-- Fixed, so that the same sources give the same bytes. -->
     <project.build.outputTimestamp>2026-11-22T00:00:00Z</project.build.outputTimestamp>
-    <!-- Defined here so that the formatter check can be skipped together with the tests. -->
-    <skipTests>false</skipTests>
     <!-- The fallback for builds outside a Git repository. -->
     <git.commit.id.abbrev>unknown</git.commit.id.abbrev>
-    <format.skip>${skipTests}</format.skip>
+    <!-- The formatter runs in the profile "lint", or if -Dformat is given. -->
+    <format.skip>true</format.skip>
 
     <!--
       The tiers of tests, by JUnit tag. Untagged tests are quick; "slow" ones run real Raft, real
@@ -51,6 +50,10 @@
     <test.jvm.flags>-XX:+UseSerialGC -XX:TieredStopAtLevel=1</test.jvm.flags>
     <!-- In a virtual machine, huge pages save a short-lived JVM about a seventh of its time. Only Linux has them. -->
     <huge-pages.flags>-XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages -Xlog:pagesize=off</huge-pages.flags>
+    <!-- The JUnit listener that sends the tests' logs to a file. -->
+    <test-log.directory>${maven.multiModuleProjectDirectory}/packaging/test-log</test-log.directory>
+    <!-- Whether to print a line for each class of unit tests that passes. -->
+    <surefire.printSummary>false</surefire.printSummary>
     <!-- "package" in a module whose test classes other modules use. -->
     <test-fixtures.phase>none</test-fixtures.phase>
     <!-- Building the AOT cache only pays off for the tiers that start many nodes. -->
@@ -438,6 +441,11 @@
       <scope>test</scope>
     </dependency>
     <dependency>
+      <groupId>org.junit.platform</groupId>
+      <artifactId>junit-platform-launcher</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
       <groupId>org.awaitility</groupId>
       <artifactId>awaitility</artifactId>
       <scope>test</scope>
@@ -571,7 +579,9 @@
             <systemPropertyVariables>
               <!-- Otherwise the JDK's HTTP server, which the fakes use, delays each response by 40 ms. -->
               <sun.net.httpserver.nodelay>true</sun.net.httpserver.nodelay>
+              <tidemark.test.log>${project.build.directory}/tests.log</tidemark.test.log>
             </systemPropertyVariables>
+            <additionalClasspathElements>${test-log.directory}/resources</additionalClasspathElements>
             <trimStackTrace>false</trimStackTrace>
           </configuration>
         </plugin>
@@ -581,6 +591,10 @@
           <configuration>
             <!-- C1 only: this JVM generates load, and shares the cores with the nodes. -->
             <argLine>${jvm.flags} ${huge-pages.flags} -XX:+UseSerialGC -XX:TieredStopAtLevel=1</argLine>
+            <systemPropertyVariables>
+              <tidemark.test.log>${project.build.directory}/integration-tests.log</tidemark.test.log>
+            </systemPropertyVariables>
+            <additionalClasspathElements>${test-log.directory}/resources</additionalClasspathElements>
             <trimStackTrace>false</trimStackTrace>
             <properties>
               <configurationParameters>
@@ -600,7 +614,29 @@
           <configuration>
             <parameters>true</parameters>
             <annotationProcessorPathsUseDepMgmt>true</annotationProcessorPathsUseDepMgmt>
+            <!-- For a javac in its own process. It lives for seconds, so the C2 compiler would not pay off. -->
+            <compilerArgs>
+              <arg>-J-XX:+UseSerialGC</arg>
+              <arg>-J-Xms768m</arg>
+              <arg>-J-Xmn384m</arg>
+              <arg>-J-XX:TieredStopAtLevel=1</arg>
+              <!-- As in huge-pages.flags. -->
+              <arg>-J-XX:+IgnoreUnrecognizedVMOptions</arg>
+              <arg>-J-XX:+UseTransparentHugePages</arg>
+              <arg>-J-Xlog:pagesize=off</arg>
+            </compilerArgs>
           </configuration>
+          <executions>
+            <execution>
+              <id>default-testCompile</id>
+              <configuration>
+                <compileSourceRoots>
+                  <root>${project.build.testSourceDirectory}</root>
+                  <root>${test-log.directory}/java</root>
+                </compileSourceRoots>
+              </configuration>
+            </execution>
+          </executions>
         </plugin>
       </plugins>
     </pluginManagement>
@@ -653,17 +689,16 @@
   <profiles>
     <profile>
       <!--
-        Linting takes three quarters of javac's time and changes no class. Builds that compile no
-        tests, such as the launcher's and the image's, go without it.
+        "mvn -Plint test-compile" checks the format, and compiles with javac's warnings, Error Prone
+        and NullAway. That takes three times as long as compiling alone, and changes no class.
       -->
       <id>lint</id>
-      <activation>
-        <property>
-          <name>maven.test.skip</name>
-          <value>!true</value>
-        </property>
-      </activation>
+      <properties>
+        <format.skip>false</format.skip>
+      </properties>
       <build>
+        <!-- Maven would not lint a class that another build has already compiled. -->
+        <directory>${project.basedir}/target/lint</directory>
         <plugins>
           <plugin>
             <artifactId>maven-compiler-plugin</artifactId>
@@ -684,7 +719,7 @@
                   <version>${nullaway.version}</version>
                 </path>
               </annotationProcessorPaths>
-              <compilerArgs>
+              <compilerArgs combine.children="append">
                 <!--
                   Two lints are disabled. "processing" complains of every annotation that no processor
                   claims, which JUnit's and JSpecify's are meant to be. "classfile" complains of
@@ -707,15 +742,6 @@
                 <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.comp=ALL-UNNAMED</arg>
                 <!-- Error Prone's own libraries use sun.misc.Unsafe; the JVM's note about it is not ours. -->
                 <arg>-J--sun-misc-unsafe-memory-access=allow</arg>
-                <!-- A javac lives for seconds: the C2 compiler would cost more time than it saves. -->
-                <arg>-J-XX:+UseSerialGC</arg>
-                <arg>-J-Xms768m</arg>
-                <arg>-J-Xmn384m</arg>
-                <arg>-J-XX:TieredStopAtLevel=1</arg>
-                <!-- As in huge-pages.flags. -->
-                <arg>-J-XX:+IgnoreUnrecognizedVMOptions</arg>
-                <arg>-J-XX:+UseTransparentHugePages</arg>
-                <arg>-J-Xlog:pagesize=off</arg>
               </compilerArgs>
             </configuration>
             <executions>
@@ -724,7 +750,7 @@
                 <configuration>
                   <compilerArgs combine.children="append">
                     <!-- picocli fills the fields that carry its annotations. -->
-                    <arg>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/target/generated-sources/.* -Xep:MissingSummary:OFF -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:JSpecifyMode=true -XepOpt:NullAway:ExcludedFieldAnnotations=picocli.CommandLine.Spec,picocli.CommandLine.Option,picocli.CommandLine.Parameters,picocli.CommandLine.Mixin,picocli.CommandLine.ParentCommand</arg>
+                    <arg>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/target/lint/generated-sources/.* -Xep:MissingSummary:OFF -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:JSpecifyMode=true -XepOpt:NullAway:ExcludedFieldAnnotations=picocli.CommandLine.Spec,picocli.CommandLine.Option,picocli.CommandLine.Parameters,picocli.CommandLine.Mixin,picocli.CommandLine.ParentCommand</arg>
                   </compilerArgs>
                 </configuration>
               </execution>
@@ -742,43 +768,6 @@
               </execution>
             </executions>
           </plugin>
-          <!-- Maven would take a class that was compiled without linting to be up to date. -->
-          <plugin>
-            <artifactId>maven-antrun-plugin</artifactId>
-            <executions>
-              <execution>
-                <id>delete-unlinted-classes</id>
-                <phase>initialize</phase>
-                <goals>
-                  <goal>run</goal>
-                </goals>
-                <configuration>
-                  <target>
-                    <delete>
-                      <fileset dir="${project.build.directory}" includes="classes/**/*.class,generated-sources/**/*.java">
-                        <!-- Those that are newer than the file "linted", or all if it is missing. -->
-                        <depend targetdir="${project.build.directory}" granularity="0">
-                          <mapper type="merge" to="linted"/>
-                        </depend>
-                      </fileset>
-                    </delete>
-                  </target>
-                </configuration>
-              </execution>
-              <execution>
-                <id>record-linting</id>
-                <phase>process-classes</phase>
-                <goals>
-                  <goal>run</goal>
-                </goals>
-                <configuration>
-                  <target>
-                    <touch file="${project.build.directory}/linted" verbose="false"/>
-                  </target>
-                </configuration>
-              </execution>
-            </executions>
-          </plugin>
         </plugins>
       </build>
     </profile>
@@ -789,6 +778,7 @@
         <aot.skip>false</aot.skip>
         <test.jvm.flags/>
         <tidemark.it.full>true</tidemark.it.full>
+        <surefire.printSummary>true</surefire.printSummary>
         <excludedGroups/>
       </properties>
     </profile>
@@ -798,9 +788,9 @@
       <properties>
         <aot.skip>false</aot.skip>
         <it.concurrent>true</it.concurrent>
+        <surefire.printSummary>true</surefire.printSummary>
         <groups>slow</groups>
         <excludedGroups>release</excludedGroups>
-        <format.skip>true</format.skip>
       </properties>
     </profile>
     <profile>

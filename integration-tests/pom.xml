@@ -133,18 +133,18 @@
       </plugin>
       <plugin>
         <artifactId>maven-failsafe-plugin</artifactId>
+        <configuration>
+          <systemPropertyVariables>
+            <tidemark.distribution>${distribution}</tidemark.distribution>
+            <tidemark.it.full>${tidemark.it.full}</tidemark.it.full>
+          </systemPropertyVariables>
+        </configuration>
         <executions>
           <execution>
             <goals>
               <goal>integration-test</goal>
               <goal>verify</goal>
             </goals>
-            <configuration>
-              <systemPropertyVariables>
-                <tidemark.distribution>${distribution}</tidemark.distribution>
-                <tidemark.it.full>${tidemark.it.full}</tidemark.it.full>
-              </systemPropertyVariables>
-            </configuration>
           </execution>
         </executions>
       </plugin>

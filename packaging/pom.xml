@@ -83,4 +83,18 @@
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <profile>
+      <id>format</id>
+      <activation>
+        <property>
+          <name>format</name>
+        </property>
+      </activation>
+      <properties>
+        <format.skip>false</format.skip>
+      </properties>
+    </profile>
+  </profiles>
 </project>

@@ -24,8 +24,8 @@ final class ClusterLogs implements AfterTestExecutionCallback {
                   + context.getRequiredTestMethod().getName(),
               cluster.directory().getFileName().toString());
       cluster.saveLogs(target);
-      System.err.println(cluster.logTails(TAIL_LINES));
-      System.err.println("whole logs: " + target.toAbsolutePath());
+      System.out.println(cluster.logTails(TAIL_LINES));
+      System.out.println("whole logs: " + target.toAbsolutePath());
     }
   }
 }

@@ -29,7 +29,7 @@ final class FakeClocks {
   static FakeClocks of(RealCluster cluster) {
     Optional<Path> library = library();
     if (library.isEmpty() && System.getenv("CI") == null) {
-      System.err.println("SKIPPED: libfaketime is not installed (the package faketime)");
+      System.out.println("SKIPPED: libfaketime is not installed (the package faketime)");
       Assumptions.abort("libfaketime is not installed");
     }
     FakeClocks clocks = new FakeClocks(cluster);

@@ -62,6 +62,7 @@ public final class DataJpaSliceTest {
             .annotateType(
                 AnnotationDescription.Builder.ofType(dataJpaTest)
                     .defineArray("properties", properties)
+                    .define("showSql", false)
                     .build())
             .make();
     generated.saveIn(classes.toFile()); // Spring reads the class file.
