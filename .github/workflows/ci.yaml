@@ -17,7 +17,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        stage: ${{ fromJSON(github.event_name == 'schedule' && '["full"]' || '["verify", "clients", "end-to-end", "faults", "slow"]') }}
+        stage: ${{ fromJSON(github.event_name == 'schedule' && '["full"]' || '["verify", "lint", "clients", "end-to-end", "faults", "slow"]') }}
     runs-on: ubuntu-24.04
     timeout-minutes: ${{ matrix.stage == 'full' && 180 || 60 }}
     container:
@@ -46,6 +46,7 @@ jobs:
         with:
           name: logs-${{ matrix.stage }}
           path: |
+            **/target/*tests.log
             integration-tests/target/it-logs
             integration-tests/console/target/results
             jepsen-tests/target/store/**/*.log

@@ -85,7 +85,9 @@ final class EmptyArguments implements IExecutionStrategy, IParameterExceptionHan
     return hasEmptyItem(argument, value) && !mayBeEmpty(argument) && !takesNodeSettings(command);
   }
 
-  /** A list may end with a comma. A lone comma would be a list of nothing, which often means all. */
+  /**
+   * A list may end with a comma. A lone comma would be a list of nothing, which often means all.
+   */
   private static boolean hasEmptyItem(ArgSpec argument, String value) {
     if (argument.splitRegex().isEmpty()) {
       return value.isBlank();

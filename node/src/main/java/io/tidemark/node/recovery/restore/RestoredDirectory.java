@@ -32,8 +32,8 @@ public final class RestoredDirectory {
 
   /**
    * Writes the directory. The identity file is written last, so a node refuses to start on an
-   * interrupted restore. A restore that fails leaves only an empty {@code replica} directory. It can
-   * be repeated, but no node starts there and forms a new cluster, which would repeat IDs.
+   * interrupted restore. A restore that fails leaves only an empty {@code replica} directory. It
+   * can be repeated, but no node starts there and forms a new cluster, which would repeat IDs.
    *
    * @param backup may be encrypted
    * @param directory may be missing, or have files that are not a {@link NodeFile}
