@@ -55,9 +55,29 @@ public final class DataDirectory implements AutoCloseable {
       PrivateFiles.createDirectory(absolute);
       return openLocked(absolute, node, DirectoryLock.acquire(absolute));
     } catch (IOException e) {
-      throw new StartRefusedException(
-          Kind.FAILED, "data directory %s can't be used: %s".formatted(absolute, reason(e)), e);
+      throw unusable(absolute, e);
     }
+  }
+
+  /**
+   * Locks a directory that is to be restored, creating it if necessary. The caller must check that
+   * it has no node's files.
+   *
+   * @throws StartRefusedException if it is in use, or can't be written
+   */
+  public static DataDirectory openForRestore(Path root) throws StartRefusedException {
+    Path absolute = root.toAbsolutePath().normalize();
+    try {
+      PrivateFiles.createDirectory(absolute);
+      return new DataDirectory(absolute, DirectoryLock.acquire(absolute), null);
+    } catch (IOException e) {
+      throw unusable(absolute, e);
+    }
+  }
+
+  private static StartRefusedException unusable(Path root, IOException e) {
+    return new StartRefusedException(
+        Kind.FAILED, "data directory %s can't be used: %s".formatted(root, reason(e)), e);
   }
 
   public Path root() {

@@ -50,8 +50,7 @@ public final class RestoredDirectory {
       @Nullable MasterKey master)
       throws StartRefusedException, IOException {
     requireUnused(directory);
-    Files.deleteIfExists(NodeFile.REPLICA.in(directory));
-    try (DataDirectory home = DataDirectory.open(directory, node)) {
+    try (DataDirectory home = DataDirectory.openForRestore(directory)) {
       // Again under the lock, so that a failure deletes only what this call wrote.
       requireUnused(directory);
       try {
