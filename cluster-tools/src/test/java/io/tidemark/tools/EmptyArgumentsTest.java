@@ -59,7 +59,6 @@ final class EmptyArgumentsTest {
       gaps --to
       gaps explain LAST
       key create --description
-      kubernetes prepare --restore
       namespace continue --reason
       namespace list --search
       namespace raise --reason
@@ -75,6 +74,7 @@ final class EmptyArgumentsTest {
       tenant usage --to
       tx cancel --reason
       tx reserve --ref
+      tx reserve --series
       tx void --reason
       """;
 

@@ -1,7 +1,6 @@
 package io.tidemark.tools.kubernetes;
 
 import io.tidemark.http.json.ApiJson;
-import io.tidemark.tools.client.MayBeEmpty;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -68,7 +67,6 @@ final class PrepareCommand extends PodCommand {
       description = "Create this PersistentVolumeClaim if it is missing. Repeatable.")
   private List<String> claims = new ArrayList<>();
 
-  @MayBeEmpty
   @Option(
       names = "--restore",
       paramLabel = "SOURCE",

@@ -67,6 +67,7 @@ final class TransactionReserveCommand implements Callable<Integer> {
   @Option(names = "--date", paramLabel = "DAY", description = "The document date of all the IDs.")
   private @Nullable String date;
 
+  @MayBeEmpty // The line without a series. A namespace that needs one refuses it.
   @Option(
       names = "--series",
       paramLabel = "TEXT",
