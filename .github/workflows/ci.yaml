@@ -17,7 +17,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        stage: ${{ fromJSON(github.event_name == 'schedule' && '["full"]' || '["verify", "lint", "clients", "end-to-end", "faults", "slow"]') }}
+        stage: ${{ fromJSON(github.event_name == 'schedule' && '["full"]' || '["verify", "lint", "clients", "conformance", "end-to-end", "faults", "slow"]') }}
     runs-on: ubuntu-24.04
     timeout-minutes: ${{ matrix.stage == 'full' && 180 || 60 }}
     container:
