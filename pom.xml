@@ -52,8 +52,6 @@
     <huge-pages.flags>-XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages -Xlog:pagesize=off</huge-pages.flags>
     <!-- The JUnit listener that sends the tests' logs to a file. -->
     <test-log.directory>${maven.multiModuleProjectDirectory}/packaging/test-log</test-log.directory>
-    <!-- Whether to print a line for each class of unit tests that passes. -->
-    <surefire.printSummary>false</surefire.printSummary>
     <!-- "package" in a module whose test classes other modules use. -->
     <test-fixtures.phase>none</test-fixtures.phase>
     <!-- Building the AOT cache only pays off for the tiers that start many nodes. -->
@@ -778,7 +776,6 @@
         <aot.skip>false</aot.skip>
         <test.jvm.flags/>
         <tidemark.it.full>true</tidemark.it.full>
-        <surefire.printSummary>true</surefire.printSummary>
         <excludedGroups/>
       </properties>
     </profile>
@@ -788,7 +785,6 @@
       <properties>
         <aot.skip>false</aot.skip>
         <it.concurrent>true</it.concurrent>
-        <surefire.printSummary>true</surefire.printSummary>
         <groups>slow</groups>
         <excludedGroups>release</excludedGroups>
       </properties>
