@@ -7,7 +7,7 @@ import io.tidemark.core.state.ClusterRecord;
 import io.tidemark.core.value.IncarnationNumber;
 import io.tidemark.core.value.NodeName;
 import io.tidemark.node.access.StartupAuthorizer;
-import io.tidemark.node.cluster.health.ProgressWatch;
+import io.tidemark.node.cluster.leadership.ProgressWatch;
 import io.tidemark.node.cluster.member.MemberPorts;
 import io.tidemark.node.cluster.member.MemberStart;
 import io.tidemark.node.cluster.member.RaftMember;

@@ -1,6 +1,7 @@
 package io.tidemark.node.operate;
 
 import io.tidemark.core.value.NodeName;
+import io.tidemark.node.cluster.leadership.LeaderPlacement;
 import io.tidemark.node.cluster.peer.LeadershipTransfer;
 import io.tidemark.node.cluster.peer.MemberStatus;
 import io.tidemark.node.cluster.peer.Peers;

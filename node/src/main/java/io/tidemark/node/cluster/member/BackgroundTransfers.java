@@ -1,7 +1,7 @@
 package io.tidemark.node.cluster.member;
 
 import io.tidemark.core.value.NodeName;
-import io.tidemark.node.cluster.health.SickLeaderWatch;
+import io.tidemark.node.cluster.leadership.SickLeaderWatch;
 import io.tidemark.node.recovery.archive.Archiver;
 import java.util.List;
 

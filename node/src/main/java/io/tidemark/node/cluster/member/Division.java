@@ -2,10 +2,10 @@ package io.tidemark.node.cluster.member;
 
 import io.tidemark.core.value.LogPosition;
 import io.tidemark.core.value.NodeName;
+import io.tidemark.node.cluster.leadership.MajorityWatch;
 import io.tidemark.node.cluster.read.ReadIndexes;
 import io.tidemark.node.cluster.start.AddressBook;
 import io.tidemark.node.cluster.watch.ConnectionWatch;
-import io.tidemark.node.cluster.watch.MajorityWatch;
 import io.tidemark.node.config.HostPort;
 import io.tidemark.replica.ratis.KnownCommits;
 import java.io.IOException;

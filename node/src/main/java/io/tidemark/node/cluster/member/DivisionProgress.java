@@ -1,8 +1,8 @@
 package io.tidemark.node.cluster.member;
 
 import io.tidemark.core.value.NodeName;
-import io.tidemark.node.cluster.health.LeaderNetworkWatch;
-import io.tidemark.node.cluster.health.ProgressWatch;
+import io.tidemark.node.cluster.leadership.LeaderNetworkWatch;
+import io.tidemark.node.cluster.leadership.ProgressWatch;
 import io.tidemark.replica.ratis.LeadershipControl;
 import io.tidemark.replica.ratis.ReplicaStateMachine;
 import java.util.Map;

@@ -4,7 +4,7 @@ import io.tidemark.core.value.NodeName;
 import io.tidemark.node.cluster.exchange.ExchangeClient;
 import io.tidemark.node.cluster.exchange.HandOver;
 import io.tidemark.node.cluster.exchange.PeerRpc;
-import io.tidemark.node.cluster.health.PeerHealth;
+import io.tidemark.node.cluster.leadership.PeerHealth;
 import io.tidemark.node.config.HostPort;
 import io.tidemark.node.support.failure.Causes;
 import java.util.Optional;

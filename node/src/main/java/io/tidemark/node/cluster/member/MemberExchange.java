@@ -22,7 +22,7 @@ import io.tidemark.node.cluster.exchange.ReportArchive;
 import io.tidemark.node.cluster.exchange.ReportKeys;
 import io.tidemark.node.cluster.exchange.ReportTraffic;
 import io.tidemark.node.cluster.exchange.TakeSnapshot;
-import io.tidemark.node.cluster.health.ProgressWatch;
+import io.tidemark.node.cluster.leadership.ProgressWatch;
 import io.tidemark.node.cluster.peer.DrainControl;
 import io.tidemark.node.cluster.peer.EncryptionKeyReporter;
 import io.tidemark.node.cluster.peer.MemberChange;

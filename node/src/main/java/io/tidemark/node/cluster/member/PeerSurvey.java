@@ -17,7 +17,7 @@ import io.tidemark.node.cluster.exchange.Probe;
 import io.tidemark.node.cluster.exchange.ReportKeys;
 import io.tidemark.node.cluster.exchange.ReportTraffic;
 import io.tidemark.node.cluster.exchange.TakeSnapshot;
-import io.tidemark.node.cluster.health.PeerHealth;
+import io.tidemark.node.cluster.leadership.PeerHealth;
 import io.tidemark.node.cluster.peer.DrainControl;
 import io.tidemark.node.cluster.peer.EncryptionKeyReport;
 import io.tidemark.node.cluster.peer.LeadershipTransfer;

@@ -13,7 +13,7 @@ import io.tidemark.node.cluster.exchange.PeerExchange;
 import io.tidemark.node.cluster.exchange.PeerRpc;
 import io.tidemark.node.cluster.exchange.ProbeStore;
 import io.tidemark.node.cluster.exchange.ReportArchive;
-import io.tidemark.node.cluster.health.PeerHealth;
+import io.tidemark.node.cluster.leadership.PeerHealth;
 import io.tidemark.node.log.StateReader;
 import io.tidemark.node.log.Submission;
 import io.tidemark.node.recovery.archive.ArchiveHost;

@@ -4,7 +4,7 @@ import io.tidemark.core.value.NodeName;
 import io.tidemark.node.cluster.exchange.ExchangeClient;
 import io.tidemark.node.cluster.exchange.PeerRpc;
 import io.tidemark.node.cluster.exchange.Probe;
-import io.tidemark.node.cluster.health.PeerHealth;
+import io.tidemark.node.cluster.leadership.PeerHealth;
 import io.tidemark.node.cluster.peer.MemberHealth;
 import io.tidemark.node.cluster.watch.RollCall;
 import io.tidemark.node.config.HostPort;

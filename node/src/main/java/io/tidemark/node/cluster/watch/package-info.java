@@ -1,4 +1,4 @@
-/** Periodic checks of the leader, the quorum, connections, certificates and peer progress. */
+/** Periodic checks of the leader, connections, certificates and peer progress. */
 @NullMarked
 package io.tidemark.node.cluster.watch;
 

@@ -2,7 +2,7 @@ package io.tidemark.node.operate.meter;
 
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
-import io.tidemark.node.cluster.health.ProgressWatch;
+import io.tidemark.node.cluster.leadership.ProgressWatch;
 import io.tidemark.node.cluster.peer.MemberHealth;
 
 /** Gauges that show a disk or a network that only half works. */

@@ -1,4 +1,4 @@
-package io.tidemark.node.cluster.health;
+package io.tidemark.node.cluster.leadership;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;

@@ -1,4 +1,4 @@
-package io.tidemark.node.cluster.health;
+package io.tidemark.node.cluster.leadership;
 
 /**
  * Counts, in polls, how long a value has stayed the same while it should change. Not thread-safe.

@@ -1,4 +1,4 @@
-package io.tidemark.node.cluster.health;
+package io.tidemark.node.cluster.leadership;
 
 /**
  * Keeps leadership from returning to a member that gave it up because of its network.

@@ -1,11 +1,11 @@
-package io.tidemark.node.operate;
+package io.tidemark.node.cluster.leadership;
 
-import static io.tidemark.node.operate.LeaderPlacement.BACKOFF_MILLIS_MAX;
-import static io.tidemark.node.operate.LeaderPlacement.BACKOFF_MILLIS_MIN;
-import static io.tidemark.node.operate.LeaderPlacement.DEGRADED_MILLIS;
-import static io.tidemark.node.operate.LeaderPlacement.LAG_ENTRIES_MAX;
-import static io.tidemark.node.operate.LeaderPlacement.STEADY_MILLIS;
-import static io.tidemark.node.operate.LeaderPlacement.TRANSFERRED_MILLIS;
+import static io.tidemark.node.cluster.leadership.LeaderPlacement.BACKOFF_MILLIS_MAX;
+import static io.tidemark.node.cluster.leadership.LeaderPlacement.BACKOFF_MILLIS_MIN;
+import static io.tidemark.node.cluster.leadership.LeaderPlacement.DEGRADED_MILLIS;
+import static io.tidemark.node.cluster.leadership.LeaderPlacement.LAG_ENTRIES_MAX;
+import static io.tidemark.node.cluster.leadership.LeaderPlacement.STEADY_MILLIS;
+import static io.tidemark.node.cluster.leadership.LeaderPlacement.TRANSFERRED_MILLIS;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.tidemark.core.value.NodeName;

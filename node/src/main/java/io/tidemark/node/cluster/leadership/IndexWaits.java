@@ -1,4 +1,4 @@
-package io.tidemark.node.cluster.health;
+package io.tidemark.node.cluster.leadership;
 
 import java.util.ArrayDeque;
 import java.util.Deque;

@@ -1,4 +1,4 @@
-package io.tidemark.node.cluster.health;
+package io.tidemark.node.cluster.leadership;
 
 import io.tidemark.core.value.NodeName;
 import io.tidemark.node.cluster.peer.LinkState;

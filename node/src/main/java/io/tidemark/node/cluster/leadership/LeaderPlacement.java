@@ -1,4 +1,4 @@
-package io.tidemark.node.operate;
+package io.tidemark.node.cluster.leadership;
 
 import io.tidemark.core.value.NodeName;
 import io.tidemark.node.cluster.peer.MemberStatus;
@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Not thread-safe. All times are milliseconds of a monotonic clock.
  */
-final class LeaderPlacement {
+public final class LeaderPlacement {
   static final long STEADY_MILLIS = 30_000;
   static final long DEGRADED_MILLIS = 300_000;
   static final long TRANSFERRED_MILLIS = 600_000;
@@ -46,13 +46,13 @@ final class LeaderPlacement {
   private long backoffMillis;
   private long backoffUntil = Long.MIN_VALUE;
 
-  LeaderPlacement(NodeName self, String preferredZone) {
+  public LeaderPlacement(NodeName self, String preferredZone) {
     this.self = self;
     this.preferredZone = preferredZone;
   }
 
   /** Notes that this node doesn't lead. The leader is null during an election. */
-  void follows(@Nullable NodeName leader) {
+  public void follows(@Nullable NodeName leader) {
     eligibleSince.clear();
     serving = Set.of();
     if (leader != null) {
@@ -62,7 +62,7 @@ final class LeaderPlacement {
   }
 
   /** Notes the members as this leader sees them, and returns the voter to hand over to now. */
-  Optional<NodeName> leads(List<MemberStatus> members, long now) {
+  public Optional<NodeName> leads(List<MemberStatus> members, long now) {
     List<MemberStatus> voters =
         members.stream().filter(member -> member.role() == MemberStatus.Role.VOTER).toList();
     observe(voters, now);

@@ -1,7 +1,7 @@
-package io.tidemark.node.cluster.health;
+package io.tidemark.node.cluster.leadership;
 
-import static io.tidemark.node.cluster.health.FakeRaft.N2;
-import static io.tidemark.node.cluster.health.FakeRaft.N3;
+import static io.tidemark.node.cluster.leadership.FakeRaft.N2;
+import static io.tidemark.node.cluster.leadership.FakeRaft.N3;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;

@@ -1,4 +1,4 @@
-package io.tidemark.node.cluster.health;
+package io.tidemark.node.cluster.leadership;
 
 /**
  * The pause between attempts to give up leadership: 30 s, doubling to ten minutes. Not thread-safe.
