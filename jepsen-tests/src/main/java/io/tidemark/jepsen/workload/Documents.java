@@ -218,6 +218,7 @@ final class Documents implements Workload {
 
   @Override
   public void finish(Session session) {
+    report(session); // In a short run, the clients may have read none.
     if (!refsOnly) {
       new RegisterCalls(LINE, "").auditLine(session);
       registerClients.audit(session);
