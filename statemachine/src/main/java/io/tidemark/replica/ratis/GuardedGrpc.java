@@ -77,7 +77,7 @@ public final class GuardedGrpc implements RpcType {
 
   /** Returns a running server as its peers see it. For tests. */
   static RaftServer guard(RaftServer server) {
-    return guard(server, ((PeerRoutes) Proxy.getInvocationHandler(server.getServerRpc())).guard());
+    return guard(server, PeerRoutes.of(server).guard());
   }
 
   /** Wraps the server so that requests from peers pass through the guards. */

@@ -11,11 +11,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
 import org.apache.ratis.conf.Parameters;
 import org.apache.ratis.grpc.server.GrpcServices;
 import org.apache.ratis.grpc.server.GrpcServicesImpl;
 import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
 import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
+import org.apache.ratis.proto.RaftProtos.RequestVoteReplyProto;
 import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
 import org.apache.ratis.proto.RaftProtos.StartLeaderElectionReplyProto;
 import org.apache.ratis.proto.RaftProtos.StartLeaderElectionRequestProto;
@@ -23,9 +25,11 @@ import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.RaftServerConfigKeys.Rpc;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.apache.ratis.thirdparty.io.grpc.ManagedChannel;
 import org.apache.ratis.util.PeerProxyMap;
+import org.apache.ratis.util.ProtoUtils;
 import org.apache.ratis.util.function.CheckedSupplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -58,6 +62,7 @@ public final class PeerRoutes implements InvocationHandler {
   private final Addresses addresses;
   private final LeadershipControl leadership = new LeadershipControl();
   private final AcknowledgementGuard guard;
+  private final VoteRequests votes;
 
   /** Mirrors the addresses in Ratis' map of connections. */
   private final Map<RaftPeerId, String> routes = new ConcurrentHashMap<>();
@@ -71,6 +76,8 @@ public final class PeerRoutes implements InvocationHandler {
     this.services = services;
     this.addresses = addresses;
     this.guard = guard;
+    this.votes =
+        new VoteRequests(Rpc.timeoutMax(server.getProperties()).toLong(TimeUnit.MILLISECONDS));
   }
 
   /** Makes the server that is built with these parameters use the given addresses. */
@@ -94,7 +101,18 @@ public final class PeerRoutes implements InvocationHandler {
   }
 
   static PeerRoutes of(RaftServer.Division division) {
-    return (PeerRoutes) Proxy.getInvocationHandler(division.getRaftServer().getServerRpc());
+    return of(division.getRaftServer());
+  }
+
+  static PeerRoutes of(RaftServer server) {
+    return (PeerRoutes) Proxy.getInvocationHandler(server.getServerRpc());
+  }
+
+  /** Ends the longer waits for votes. Does nothing on Ratis' own transport. */
+  static void leaderKnown(RaftServer.Division division) {
+    if (Proxy.isProxyClass(division.getRaftServer().getServerRpc().getClass())) {
+      of(division).votes.leaderKnown();
+    }
   }
 
   /**
@@ -104,8 +122,7 @@ public final class PeerRoutes implements InvocationHandler {
    * give them 3 s to finish. So this fails the heartbeats' stream first.
    */
   public static void reconnect(RaftServer server, RaftPeerId peer) {
-    PeerRoutes transport = (PeerRoutes) Proxy.getInvocationHandler(server.getServerRpc());
-    PeerProxyMap<? extends Closeable> proxies = transport.services.getProxies();
+    PeerProxyMap<? extends Closeable> proxies = of(server).services.getProxies();
     try {
       Object client = proxies.getProxy(peer);
       if (RatisInternals.read(RatisInternals.HEARTBEAT_CHANNEL, client)
@@ -127,6 +144,10 @@ public final class PeerRoutes implements InvocationHandler {
     return leadership;
   }
 
+  VoteRequests votes() {
+    return votes;
+  }
+
   AcknowledgementGuard guard() {
     return guard;
   }
@@ -136,13 +157,9 @@ public final class PeerRoutes implements InvocationHandler {
     switch (method.getName()) {
       case "addRaftPeers" -> remember(arguments[0]);
       case "requestVote" -> {
-        RaftRpcRequestProto header = ((RequestVoteRequestProto) arguments[0]).getServerRequest();
-        // If all its requests fail, a candidate becomes a follower for another election timeout.
-        guard.requireFlushedLog(header);
-        leadership.requireCandidacyAllowed();
-        ByteString voter = header.getReplyId();
-        routeTo(voter);
-        resetConnectBackoff(RaftPeerId.valueOf(voter));
+        RequestVoteRequestProto request = (RequestVoteRequestProto) arguments[0];
+        RaftGroupId group = ProtoUtils.toRaftGroupId(request.getServerRequest().getRaftGroupId());
+        return votes.send(server.getDivision(group), request, () -> requestVote(request));
       }
       case "startLeaderElection" -> {
         return startElection((StartLeaderElectionRequestProto) arguments[0]);
@@ -155,6 +172,17 @@ public final class PeerRoutes implements InvocationHandler {
     } catch (InvocationTargetException e) {
       throw e.getCause();
     }
+  }
+
+  private RequestVoteReplyProto requestVote(RequestVoteRequestProto request) throws IOException {
+    RaftRpcRequestProto header = request.getServerRequest();
+    // If all its requests fail, a candidate becomes a follower for another election timeout.
+    guard.requireFlushedLog(header);
+    leadership.requireCandidacyAllowed();
+    ByteString voter = header.getReplyId();
+    routeTo(voter);
+    resetConnectBackoff(RaftPeerId.valueOf(voter));
+    return services.requestVote(request);
   }
 
   /**

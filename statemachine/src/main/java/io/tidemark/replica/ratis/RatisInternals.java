@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
 import org.apache.ratis.thirdparty.io.grpc.ManagedChannel;
+import org.apache.ratis.util.TimeDuration;
 
 /**
  * Every member of Ratis that is reached by reflection. All are resolved together, so a version of
@@ -28,6 +29,16 @@ final class RatisInternals {
       field("server.impl.RoleInfo", "followerState", AtomicReference.class);
   static final Field TIMER_STOPPED =
       field("server.impl.FollowerState", "stopped", CompletableFuture.class);
+  static final Field ROLE_ELECTION =
+      field("server.impl.RoleInfo", "leaderElection", AtomicReference.class);
+  static final Field ELECTION_SERVER =
+      field(
+          "server.impl.LeaderElection",
+          "server",
+          type("server.impl.LeaderElection$ServerInterface"));
+  static final Field VOTE_PHASE =
+      field(
+          "server.impl.LeaderElection$Phase", "ELECTION", type("server.impl.LeaderElection$Phase"));
   static final Field PROXIES_PEERS = field("util.PeerProxyMap", "peers", Map.class);
   static final Field PROXIES_RESET_LOCK = field("util.PeerProxyMap", "resetLock", Object.class);
   static final Field HEARTBEAT_CHANNEL =
@@ -43,6 +54,17 @@ final class RatisInternals {
           boolean.class);
   static final Method RESET_CONNECT_BACKOFF =
       method("grpc.server.GrpcServerProtocolClient", "resetConnectBackoff", void.class);
+  static final Method INIT_ELECTION =
+      method(
+          "server.impl.LeaderElection$ServerInterface",
+          "initElection",
+          type("server.impl.LeaderElection$ConfAndTerm"),
+          VOTE_PHASE.getType());
+  static final Method ELECTION_TIMEOUT =
+      method(
+          "server.impl.LeaderElection$ServerInterface",
+          "getRandomElectionTimeout",
+          TimeDuration.class);
   private static final Method RELOAD =
       method("server.impl.StateMachineUpdater", "reload", void.class);
 
@@ -56,6 +78,14 @@ final class RatisInternals {
       return field.get(owner);
     } catch (IllegalAccessException e) {
       throw new LinkageError("can't read " + field, e);
+    }
+  }
+
+  static void write(Field field, Object owner, Object value) {
+    try {
+      field.set(owner, value);
+    } catch (IllegalAccessException e) {
+      throw new LinkageError("can't write " + field, e);
     }
   }
 

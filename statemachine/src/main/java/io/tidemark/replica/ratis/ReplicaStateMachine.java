@@ -446,6 +446,7 @@ public final class ReplicaStateMachine extends BaseStateMachine {
   @Override
   public void notifyLeaderChanged(RaftGroupMemberId groupMemberId, RaftPeerId newLeaderId) {
     Objects.requireNonNull(vote).confirmLeader(groupMemberId.getPeerId(), newLeaderId);
+    PeerRoutes.leaderKnown(Objects.requireNonNull(division));
     events.leaderChanged(nodeOf(newLeaderId));
   }
 
