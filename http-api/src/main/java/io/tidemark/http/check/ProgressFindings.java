@@ -58,6 +58,14 @@ final class ProgressFindings {
                 .formatted(name, health.snapshotStalledMillis() / 1_000),
             "Check its disk. Its log and its live store grow until the snapshot is written");
       }
+      if (members.stream().anyMatch(other -> other.raft().health().lateVoters().contains(name))) {
+        found.add(
+            Severity.WARNING,
+            "progress",
+            name,
+            name + " has delayed an election, because its vote came late",
+            "Check its disk, because a voter fsyncs its vote. Elections wait longer for it");
+      }
     }
     found.otherwiseOk("progress", "No member that responds is stalled or slow");
   }

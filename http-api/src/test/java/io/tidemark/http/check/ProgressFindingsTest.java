@@ -8,6 +8,7 @@ import io.tidemark.node.cluster.peer.MemberHealth;
 import io.tidemark.node.cluster.peer.MemberStatus;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 final class ProgressFindingsTest {
@@ -28,6 +29,12 @@ final class ProgressFindingsTest {
     assertEquals(
         List.of("critical progress n1", "warning progress n2", "warning progress n3"),
         findings(STALLED, STALLED, SLOW));
+  }
+
+  @Test
+  void aLateVoterIsNamedOnceHoweverManyCandidatesWaitedForIt() {
+    MemberHealth waited = HEALTHY.withLateVoters(Set.of("n2"));
+    assertEquals(List.of("warning progress n2"), findings(waited, HEALTHY, waited));
   }
 
   @Test

@@ -8,6 +8,7 @@ import io.tidemark.node.cluster.start.AddressBook;
 import io.tidemark.node.cluster.watch.ConnectionWatch;
 import io.tidemark.node.config.HostPort;
 import io.tidemark.replica.ratis.KnownCommits;
+import io.tidemark.replica.ratis.VoteRequests;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -168,6 +169,11 @@ final class Division implements MajorityWatch.Raft, ConnectionWatch.Raft {
     voters().keySet().forEach(voter -> elapsed.put(voter, info.getRoleElapsedTimeMs()));
     elapsed.remove(self());
     return elapsed;
+  }
+
+  /** See {@link VoteRequests#lateVoters}. */
+  Set<String> lateVoters() {
+    return VoteRequests.of(division).lateVoters();
   }
 
   @Override

@@ -355,7 +355,10 @@ final class MemberExchange implements PeerExchange {
     Running now = running;
     return now == null
         ? null
-        : now.progress().health().withArchiveFault(now.archiver().localFault());
+        : now.progress()
+            .health()
+            .withArchiveFault(now.archiver().localFault())
+            .withLateVoters(now.division().lateVoters());
   }
 
   private Identity identity() {

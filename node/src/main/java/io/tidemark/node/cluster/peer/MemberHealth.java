@@ -4,6 +4,7 @@ import io.tidemark.core.value.NodeName;
 import java.util.Collections;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 
 /**
  * How well a member gets its work done, by its own measurements. Serialized between nodes.
@@ -22,6 +23,7 @@ import java.util.Objects;
  *     no archive. Before its first test, a text that says so
  * @param slowApplyMillis how long it has recently waited to apply entries, counting only slow
  *     waits; 0 from an earlier version
+ * @param lateVoters the voters that have recently responded too late to its requests for votes
  */
 public record MemberHealth(
     long appliedIndex,
@@ -34,7 +36,8 @@ public record MemberHealth(
     String gaveWay,
     long snapshotStalledMillis,
     String archiveFault,
-    long slowApplyMillis) {
+    long slowApplyMillis,
+    Set<String> lateVoters) {
 
   /** How many responses of each peer are evaluated. */
   public static final int RESPONSES = 20;
@@ -48,6 +51,35 @@ public record MemberHealth(
     links = links == null ? Map.of() : Map.copyOf(links);
     gaveWay = Objects.requireNonNullElse(gaveWay, "");
     archiveFault = Objects.requireNonNullElse(archiveFault, "");
+    lateVoters = lateVoters == null ? Set.of() : Set.copyOf(lateVoters);
+  }
+
+  /** Creates a report without late voters. */
+  public MemberHealth(
+      long appliedIndex,
+      boolean working,
+      String stall,
+      String slowness,
+      long logWaitMillis,
+      Map<String, Integer> lateResponses,
+      Map<String, LinkState> links,
+      String gaveWay,
+      long snapshotStalledMillis,
+      String archiveFault,
+      long slowApplyMillis) {
+    this(
+        appliedIndex,
+        working,
+        stall,
+        slowness,
+        logWaitMillis,
+        lateResponses,
+        links,
+        gaveWay,
+        snapshotStalledMillis,
+        archiveFault,
+        slowApplyMillis,
+        Set.of());
   }
 
   /** Creates a report with only the fields that every version sends. */
@@ -84,7 +116,24 @@ public record MemberHealth(
         gaveWay,
         snapshotStalledMillis,
         fault,
-        slowApplyMillis);
+        slowApplyMillis,
+        lateVoters);
+  }
+
+  public MemberHealth withLateVoters(Set<String> voters) {
+    return new MemberHealth(
+        appliedIndex,
+        working,
+        stall,
+        slowness,
+        logWaitMillis,
+        lateResponses,
+        links,
+        gaveWay,
+        snapshotStalledMillis,
+        archiveFault,
+        slowApplyMillis,
+        voters);
   }
 
   public boolean stalled() {
