@@ -1,5 +1,6 @@
 <configuration>
   <statusListener class="ch.qos.logback.core.status.NopStatusListener"/>
+  <turboFilter class="io.tidemark.server.AbsentPeerFilter"/>
 
   <!-- Control and text-direction characters are replaced, so that untrusted input can't affect a terminal.
        The request id, if any, follows the message. -->

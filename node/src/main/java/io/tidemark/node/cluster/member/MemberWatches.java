@@ -12,6 +12,7 @@ import io.tidemark.node.cluster.start.SecondClusterGuard;
 import io.tidemark.node.cluster.tls.PeerTransport;
 import io.tidemark.node.cluster.watch.CertificateWatch;
 import io.tidemark.node.cluster.watch.ConnectionWatch;
+import io.tidemark.node.cluster.watch.FollowerWatch;
 import io.tidemark.node.cluster.watch.LeaderWatch;
 import io.tidemark.node.cluster.watch.PeerProgressWatch;
 import io.tidemark.node.cluster.watch.RollCall;
@@ -110,6 +111,8 @@ final class MemberWatches implements AutoCloseable {
         timer, "time out submissions", POLL_MILLIS, () -> pending.poll(division.leader()));
     Recurring.run(timer, "run the archive", POLL_MILLIS, archiver::poll);
     Recurring.run(timer, "reconnect to silent peers", POLL_MILLIS, connections::poll);
+    FollowerWatch followers = new FollowerWatch(division::silentMillis, electionMillisMax);
+    Recurring.run(timer, "report silent followers", POLL_MILLIS, followers::poll);
     Recurring.run(timer, "check certificate expiry", CERTIFICATE_MILLIS, certificate::poll);
     transport.watchFiles(timer);
     Recurring.run(diskTimer, "finish a move", MOVE_MILLIS, addressUpdate::poll);

@@ -83,7 +83,7 @@ public final class ConnectionWatch {
             last.remove(peer);
           } else if (before == null || hasTimedOut(before, now)) {
             last.put(peer, new Attempt(before == null ? 1 : before.number() + 1, now));
-            LOG.info("peer {} has been silent for {} ms: reconnecting", peer, millis);
+            LOG.debug("peer {} has been silent for {} ms: reconnecting", peer, millis);
             raft.reconnect(peer);
           }
         });
