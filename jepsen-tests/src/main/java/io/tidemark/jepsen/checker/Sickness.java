@@ -31,6 +31,15 @@ public final class Sickness implements Checker {
   /** A fault's detail: whether the victim is a slow leader, which must hand over. */
   public static final String SPEEDS_UP = "speeds_up";
 
+  /** A fault's detail: the one victim that the finding must name; all of them if it is absent. */
+  public static final String CULPRIT = "culprit";
+
+  /** A fault's detail: a victim that must serve refs like a healthy node. */
+  public static final String SERVES_REFS = "serves_refs";
+
+  /** A fault's detail: the node that must lead when the fault ends. */
+  public static final String LEADS = "leads";
+
   private static final long DEGRADED_MILLIS_MAX = 20_000;
   private static final long HAND_OVER_EVERY_MILLIS = 300_000;
   private static final int ELECTIONS_MAX = 2;
@@ -46,6 +55,7 @@ public final class Sickness implements Checker {
   private final Map<String, Double> handedOver = new HashMap<>();
   private final Map<String, Double> worst = new HashMap<>();
   private @Nullable Episode current;
+  private String leader = "";
   private long term;
   private long firstTerm;
 
@@ -59,6 +69,7 @@ public final class Sickness implements Checker {
     final List<String> victims = new ArrayList<>();
     final double from;
     double to = Double.POSITIVE_INFINITY;
+    String lastLeader = "";
 
     /** The winners of the elections from the injection until the recovery. */
     final List<String> elected = new ArrayList<>();
@@ -93,6 +104,7 @@ public final class Sickness implements Checker {
       case "healed" -> {
         if (current != null) {
           current.to = operation.millis();
+          current.lastLeader = leader;
           episodes.add(current);
         }
       }
@@ -106,9 +118,12 @@ public final class Sickness implements Checker {
     }
   }
 
-  private void observeLeader(String leader, long itsTerm) {
+  private void observeLeader(String named, long itsTerm) {
     if (current != null && term > 0 && itsTerm > term) {
-      current.elected.add(leader);
+      current.elected.add(named);
+    }
+    if (itsTerm > term) {
+      leader = named;
     }
     term = Math.max(term, itsTerm);
     firstTerm = firstTerm == 0 ? term : firstTerm;
@@ -125,6 +140,9 @@ public final class Sickness implements Checker {
         if (episode.victims.contains(node)) {
           checkUnreadyFirst(episode, node);
           checkResponds(episode, node);
+          if (node.equals(episode.details.path(SERVES_REFS).asText())) {
+            checkServesRefs(episode, node);
+          }
         } else {
           checkServes(episode, node);
           if (speedsUp) {
@@ -154,20 +172,26 @@ public final class Sickness implements Checker {
     if (episode.elected.size() > (episode.requires(LEADER_STAYS) ? 0 : ELECTIONS_MAX)) {
       violation(episode, "leadership moved to " + String.join(", then ", episode.elected));
     }
+    String required = episode.details.path(LEADS).asText();
+    if (!required.isEmpty() && !required.equals(episode.lastLeader)) {
+      violation(episode, "%s led in the end, and not %s".formatted(episode.lastLeader, required));
+    }
   }
 
   private void checkNamed(Episode episode) {
     String check = episode.details.path(CHECK).asText();
+    String culprit = episode.details.path(CULPRIT).asText();
+    List<String> nodes = culprit.isEmpty() ? episode.victims : List.of(culprit);
     Optional<Observations.Report> first =
         observed
             .reports(episode.from, episode.to)
-            .filter(report -> episode.victims.stream().allMatch(node -> report.names(node, check)))
+            .filter(report -> nodes.stream().allMatch(node -> report.names(node, check)))
             .findFirst();
     if (first.isPresent()) {
       figure(episode, "named_ms", first.get().done() - episode.from);
     } else if (episode.requires(NAMED)) {
       String finding = (check + " finding").strip();
-      violation(episode, "no %s named %s".formatted(finding, String.join(", ", episode.victims)));
+      violation(episode, "no %s named %s".formatted(finding, String.join(", ", nodes)));
     }
   }
 
@@ -194,10 +218,14 @@ public final class Sickness implements Checker {
   }
 
   private void checkServes(Episode episode, String node) {
-    List<Probe> probes = during(episode, node);
-    if (probes.stream().anyMatch(Probe::failsPlain)) {
+    if (during(episode, node).stream().anyMatch(Probe::failsPlain)) {
       violation(episode, "the healthy %s refused a plain ID".formatted(node));
     }
+    checkServesRefs(episode, node);
+  }
+
+  private void checkServesRefs(Episode episode, String node) {
+    List<Probe> probes = during(episode, node);
     double[] served =
         DoubleStream.concat(
                 DoubleStream.of(episode.from, episode.to),

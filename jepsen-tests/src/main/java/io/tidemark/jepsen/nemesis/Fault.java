@@ -46,6 +46,8 @@ public record Fault(String name, Need need, Injector injector) {
     SICK_WITH_LONG_LOG,
     /** As {@link #SICK}, and a file system for each member that can be frozen. */
     SICK_ON_VOLUME,
+    /** Both {@link #SICK} and {@link #ARCHIVE}. */
+    SICK_WITH_ARCHIVE,
     /** A node that is not in the cluster. */
     SPARE,
     /** A record of what the nodes have fsynced. */
@@ -81,7 +83,13 @@ public record Fault(String name, Need need, Injector injector) {
       return this == SICK
           || this == SICK_IN_ZONE
           || this == SICK_WITH_LONG_LOG
-          || this == SICK_ON_VOLUME;
+          || this == SICK_ON_VOLUME
+          || this == SICK_WITH_ARCHIVE;
+    }
+
+    /** Returns whether the cluster must archive. */
+    public boolean archives() {
+      return this == ARCHIVE || this == SICK_WITH_ARCHIVE;
     }
 
     /** Returns whether a plain backup is restored, which skips values and revokes all keys. */

@@ -14,6 +14,7 @@ public final class Faults {
               RelayFaults.all(),
               DiskFaults.all(),
               SickFaults.all(),
+              PairedFaults.all(),
               KernelFaults.all(),
               CorruptionFaults.all(),
               HistoryFaults.all(),

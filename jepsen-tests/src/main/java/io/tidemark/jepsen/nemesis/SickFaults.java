@@ -156,9 +156,7 @@ final class SickFaults {
 
     Injection inject(List<Node> victims, Duration lasts, Runnable beforeHealing) {
       for (Node node : victims) {
-        String paths =
-            "*/%s/%s%s".formatted(node.name(), node.dataDir().getFileName(), target.paths());
-        node.stalls().delay(target.calls(), paths, delay);
+        node.stalls().delay(target.calls(), filesOf(node, target.paths()), delay);
       }
       boolean struck =
           Db.await(
@@ -211,6 +209,15 @@ final class SickFaults {
     faults.add(new Fault("packet-loss-leader", Need.SICK, SickFaults::losePackets));
     faults.add(new Fault("overload", Need.SICK, (db, _) -> overload(db.serving())));
     return faults;
+  }
+
+  /** Returns the pattern for all of a node's files. */
+  static String filesOf(Node node) {
+    return filesOf(node, EVERYTHING);
+  }
+
+  private static String filesOf(Node node, String paths) {
+    return "*/%s/%s%s".formatted(node.name(), node.dataDir().getFileName(), paths);
   }
 
   private static Injection losePackets(Db db, SplittableRandom random) {

@@ -33,13 +33,15 @@ final class SickRuns {
     }
     runs.add(of("90s", ".*-(leader|follower)-90s"));
     runs.add(of("full-queue", ".*-full-queue"));
-    runs.add(of("zone", ".*-preferred-11m"));
+    runs.add(of("zone", ".*-preferred-90s"));
     runs.add(of("link", "packet-loss-leader"));
     runs.add(of("kernel", KERNEL_FAULTS));
     runs.add(of("kernel", KERNEL_FAULTS).withoutTls());
     // The full workload on more than three nodes would saturate two cores.
     runs.add(of("kernel-five", KERNEL_FAULTS).of("refs", 5, 0, 1));
     runs.add(of("kernel-issuer", KERNEL_FAULTS).of("refs", 3, 1, 1));
+    runs.add(of("late-voter", "late-voter").of("refs", 3, 0, 1));
+    runs.add(of("sole-writer", "drained-sole-writer").of("receipts", 3, 0, 1));
     runs.add(steady("load", "refs", "overload", "slow-link-leader", "slow-link-follower"));
     runs.add(
         steady(

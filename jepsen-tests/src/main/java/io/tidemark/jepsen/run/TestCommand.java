@@ -236,13 +236,13 @@ public final class TestCommand implements Callable<Integer> {
       return Optional.of("requires an issuer: --issuers 1");
     }
     boolean archives = Workloads.of(workload).archives();
-    if (fault.need() == Fault.Need.ARCHIVE && !archives) {
+    if (fault.need().archives() && !archives) {
       return Optional.of("requires the workload archive or receipts");
     }
     if (fault.need() == Fault.Need.CLOCKS && archives) {
       return Optional.of("would make the object store refuse the node's signatures");
     }
-    if ((fault.need().restores() || fault.need() == Fault.Need.ARCHIVE) && issuers > 0) {
+    if ((fault.need().restores() || fault.need().archives()) && issuers > 0) {
       return Optional.of("is incompatible with --issuers");
     }
     if (nodes == 1

@@ -77,6 +77,34 @@ final class SicknessTest {
   }
 
   @Test
+  void aFaultCanRequireThatANodeLeadsInTheEnd() {
+    String leads = LEADER + ",'leads':'n3'";
+    expect(VALID, new Sickness(), sick(leads, (h, _) -> h.leader("n3", 2).leader("n1", 1)));
+    expect(INVALID, new Sickness(), sick(leads, (h, _) -> h.leader("n1", 1)));
+    expect(INVALID, new Sickness(), sick(leads, (h, _) -> h.leader("n3", 2).leader("n2", 3)));
+  }
+
+  @Test
+  void aRestartedVictimCanBeRequiredToServeRefs() {
+    String serves = LEADER + ",'serves_refs':'n1'";
+    expect(
+        VALID,
+        new Sickness(),
+        sick(serves, (h, second) -> h.probe("n1", true, 200, second < 19 ? 503 : 200, 1)));
+    expect(
+        INVALID,
+        new Sickness(),
+        sick(serves, (h, second) -> h.probe("n1", true, 200, second < 22 ? 503 : 200, 1)));
+  }
+
+  @Test
+  void aFaultCanRequireAFindingForOneCulprit() {
+    String named = LEADER + ",'named':'true','culprit':'n3'";
+    expect(VALID, new Sickness(), sick(named, (h, _) -> h.findings("n2", "{'node':'n3'}")));
+    expect(INVALID, new Sickness(), sick(named, (h, _) -> h.findings("n2", "{'node':'n1'}")));
+  }
+
+  @Test
   void aFrozenNodeServesLivenessAndMetrics() {
     expect(VALID, new Sickness(), frozen((h, _) -> h.scrape("n1", 200, 200)));
     expect(INVALID, new Sickness(), frozen((h, _) -> h.scrape("n1", 503, 200)));
