@@ -195,7 +195,7 @@ public final class Node implements NodeServices {
             applied,
             new Environment(registry, faults, wall, nanos),
             scheduler);
-    ProgressMeters.register(registry, started.progress());
+    ProgressMeters.register(registry, started.progress(), started.leadershipService());
     RaftMeters.register(registry, started, config.name(), wall);
     ArchiveMeters.registerRollback(registry, started.archive()::localHistory);
     ClockWatch watch = new ClockWatch(config.name(), started.peers(), nanos);
@@ -453,6 +453,11 @@ public final class Node implements NodeServices {
     @Override
     public Vitals vitals() {
       return checks.vitals(isDraining());
+    }
+
+    @Override
+    public boolean isDraining() {
+      return Node.this.isDraining();
     }
   }
 

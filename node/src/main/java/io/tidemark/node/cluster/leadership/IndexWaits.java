@@ -2,7 +2,6 @@ package io.tidemark.node.cluster.leadership;
 
 import java.util.ArrayDeque;
 import java.util.Deque;
-import java.util.stream.LongStream;
 
 /**
  * Samples how long one log index takes to catch up with another, such as the flush index with the
@@ -24,6 +23,13 @@ final class IndexWaits {
   private record Sample(long endMillis, long waitedMillis) {}
 
   private final Deque<Sample> samples = new ArrayDeque<>();
+
+  /**
+   * The recent samples that waited at all. A healthy member has none, so they are cheap to read.
+   */
+  private final Deque<Sample> delayed = new ArrayDeque<>();
+
+  private int slowSamples;
   private long nowMillis;
   private long lastReached = -1;
   private long awaited = -1;
@@ -39,14 +45,25 @@ final class IndexWaits {
       waitingMillis += ProgressWatch.POLL_MILLIS;
     } else {
       if (reached > lastReached) {
-        samples.add(new Sample(nowMillis, waitingMillis));
+        add(new Sample(nowMillis, waitingMillis));
       }
       awaited = target;
       waitingMillis = 0;
     }
     lastReached = reached;
     while (samples.size() > SAMPLES_MIN && !isRecent(samples.getFirst())) {
-      samples.removeFirst();
+      slowSamples -= samples.removeFirst().waitedMillis() >= SLOW_MILLIS ? 1 : 0;
+    }
+    while (!delayed.isEmpty() && !isRecent(delayed.getFirst())) {
+      delayed.removeFirst();
+    }
+  }
+
+  private void add(Sample sample) {
+    samples.add(sample);
+    slowSamples += sample.waitedMillis() >= SLOW_MILLIS ? 1 : 0;
+    if (sample.waitedMillis() > 0) {
+      delayed.add(sample);
     }
   }
 
@@ -57,24 +74,25 @@ final class IndexWaits {
 
   /** Returns the longest recent wait, including the current one. */
   long longestMillis() {
-    return samples.stream()
-        .filter(this::isRecent)
-        .mapToLong(Sample::waitedMillis)
-        .reduce(waitingMillis, Math::max);
+    long longest = waitingMillis;
+    for (Sample sample : delayed) {
+      longest = Math.max(longest, sample.waitedMillis());
+    }
+    return longest;
   }
 
   /** Returns the total of the recent slow waits, including the current one. */
   long slowMillis() {
-    LongStream ended = samples.stream().filter(this::isRecent).mapToLong(Sample::waitedMillis);
-    return LongStream.concat(ended, LongStream.of(waitingMillis))
-        .filter(millis -> millis >= SLOW_MILLIS)
-        .sum();
+    long total = waitingMillis >= SLOW_MILLIS ? waitingMillis : 0;
+    for (Sample sample : delayed) {
+      total += sample.waitedMillis() >= SLOW_MILLIS ? sample.waitedMillis() : 0;
+    }
+    return total;
   }
 
   /** Returns whether most of the recent entries were slow. */
   boolean isSlow() {
-    long slow = samples.stream().filter(sample -> sample.waitedMillis() >= SLOW_MILLIS).count();
-    return 2 * slow > Math.max(samples.size(), SAMPLES_MIN);
+    return 2 * slowSamples > Math.max(samples.size(), SAMPLES_MIN);
   }
 
   private boolean isRecent(Sample sample) {

@@ -41,12 +41,15 @@ public final class MajorityWatch {
 
   private final Raft raft;
   private final long silenceMillisMax;
+  private final Runnable beforeStepDown;
   private int failedPolls;
 
   /**
    * @param silenceMillisMax the silence after which a follower is unreachable; the election timeout
+   * @param beforeStepDown runs once, however often stepping down must be tried
    */
-  public MajorityWatch(Raft raft, long silenceMillisMax) {
+  public MajorityWatch(Raft raft, long silenceMillisMax, Runnable beforeStepDown) {
+    this.beforeStepDown = beforeStepDown;
     this.raft = raft;
     this.silenceMillisMax = silenceMillisMax;
   }
@@ -57,12 +60,14 @@ public final class MajorityWatch {
       failedPolls = 0;
       return;
     }
-    if (++failedPolls >= FAILED_POLLS_MAX) {
-      failedPolls = 0;
+    if (++failedPolls == FAILED_POLLS_MAX) {
       LOG.warn(
           "no majority has responded for {} ms; stepping down: silent for {}",
           silenceMillisMax,
           raft.silentMillis());
+      beforeStepDown.run();
+    }
+    if (failedPolls % FAILED_POLLS_MAX == 0) {
       raft.stepDown();
     }
   }

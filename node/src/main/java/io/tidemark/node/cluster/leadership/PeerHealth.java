@@ -5,7 +5,6 @@ import io.tidemark.node.cluster.peer.LinkState;
 import io.tidemark.node.cluster.peer.MemberHealth;
 import java.util.ArrayDeque;
 import java.util.Collections;
-import java.util.Comparator;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.Map;
@@ -13,7 +12,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.TreeSet;
 
 /**
  * What the other members last reported about their health, and how long their responses took. Each
@@ -31,12 +29,25 @@ public final class PeerHealth {
 
   private final Map<NodeName, MemberHealth> reports = new HashMap<>();
   private final Map<NodeName, Deque<Long>> roundTripMillis = new HashMap<>();
+
+  /** By the name of each peer that reports, how many of its round trips were late. */
+  private final Map<String, Integer> lateResponses = new HashMap<>();
+
   private final Map<NodeName, Link> links = new HashMap<>();
+  private final Map<NodeName, IndexWaits> lags = new HashMap<>();
   private long nowMillis;
 
-  /** Advances the time by one poll, so a pause of this process doesn't look like a silent peer. */
-  synchronized void poll() {
+  /**
+   * Advances the time by one poll, so a pause of this process doesn't look like a silent peer.
+   *
+   * @param appliedIndex this member's, with which the peers' are compared
+   */
+  synchronized void poll(long appliedIndex) {
     nowMillis += ProgressWatch.POLL_MILLIS;
+    reports.forEach(
+        (peer, report) ->
+            lags.computeIfAbsent(peer, _ -> new IndexWaits())
+                .poll(appliedIndex, report.appliedIndex()));
   }
 
   /** Records the response to a request that fills a packet. */
@@ -52,24 +63,31 @@ public final class PeerHealth {
   /** Records the response to a small request. */
   public synchronized void responded(NodeName peer, MemberHealth report, long tookMillis) {
     link(peer).respondedToSmall(nowMillis);
-    if (reports.put(peer, report) == null) {
-      return; // The first response includes the time to connect.
+    // The first response includes the time to connect.
+    if (reports.put(peer, report) != null) {
+      Deque<Long> recent = roundTripMillis.computeIfAbsent(peer, _ -> new ArrayDeque<>());
+      recent.add(tookMillis);
+      if (recent.size() > MemberHealth.RESPONSES) {
+        recent.removeFirst();
+      }
     }
-    Deque<Long> recent = roundTripMillis.computeIfAbsent(peer, _ -> new ArrayDeque<>());
-    recent.add(tookMillis);
-    if (recent.size() > MemberHealth.RESPONSES) {
-      recent.removeFirst();
+    Deque<Long> recent = roundTripMillis.get(peer);
+    if (recent != null) {
+      long limit = Collections.min(recent) + LATE_MILLIS;
+      lateResponses.put(peer.value(), (int) recent.stream().filter(took -> took > limit).count());
     }
   }
 
   /** Discards the report of a peer that has failed to send a new one. */
   public synchronized void failed(NodeName peer) {
     reports.remove(peer);
+    lags.remove(peer);
+    lateResponses.remove(peer.value());
   }
 
   /** Sets the peers, and discards everything about former ones. */
   public synchronized void retain(Set<NodeName> members) {
-    reports.keySet().retainAll(members);
+    links.keySet().stream().filter(peer -> !members.contains(peer)).forEach(this::failed);
     roundTripMillis.keySet().retainAll(members);
     links.keySet().retainAll(members);
     members.forEach(this::link);
@@ -84,22 +102,23 @@ public final class PeerHealth {
     return reports.getOrDefault(peer, MemberHealth.UNKNOWN);
   }
 
-  /** Orders voters so that the best successor of a leader is the greatest. */
-  public Comparator<NodeName> byFitness() {
-    return Comparator.comparing(
-        this::of,
-        Comparator.comparing(
-                (MemberHealth report) -> !report.equals(MemberHealth.UNKNOWN) && !report.stalled())
-            .thenComparing(report -> report.archiveFault().isEmpty())
-            .thenComparing(MemberHealth::soundDiskAndNetwork)
-            .thenComparing(MemberHealth::working));
+  /**
+   * Returns the longest that a peer has recently reported an entry as applied after this member.
+   */
+  synchronized long lagMillis(NodeName peer) {
+    IndexWaits lag = lags.get(peer);
+    return lag == null ? 0 : lag.longestMillis();
   }
 
   /** Returns the reports that are at most two seconds old. */
   public synchronized SortedMap<NodeName, MemberHealth> recent() {
     SortedMap<NodeName, MemberHealth> recent = new TreeMap<>(reports);
-    recent.keySet().removeIf(peer -> link(peer).smallSilentMillis(nowMillis) > RECENT_MILLIS);
+    recent.keySet().removeIf(peer -> !isRecent(peer));
     return recent;
+  }
+
+  private boolean isRecent(NodeName peer) {
+    return link(peer).smallSilentMillis(nowMillis) <= RECENT_MILLIS;
   }
 
   /** See {@link MemberHealth#links}. */
@@ -116,40 +135,37 @@ public final class PeerHealth {
   }
 
   /**
-   * Returns the peers that report, although their link to this member is broken in one direction.
+   * Returns whether a peer reports, although its link to this member is broken in one direction.
    */
-  synchronized Set<NodeName> cutOffFrom(NodeName self) {
-    Set<NodeName> cutOff = new TreeSet<>();
-    recent()
-        .forEach(
-            (peer, report) -> {
-              if (report.cannotReach(self) || isLink(peer, LinkState.LOSES_LARGE_PACKETS)) {
-                cutOff.add(peer);
-              }
-            });
-    return cutOff;
+  synchronized boolean isCutOffFrom(NodeName peer, NodeName self) {
+    MemberHealth report = reports.get(peer);
+    return report != null
+        && (report.cannotReach(self) || isLink(peer, LinkState.LOSES_LARGE_PACKETS))
+        && isRecent(peer);
   }
 
-  synchronized int count() {
-    return links.size();
+  /** Returns the share of the peers that are cut off from this member. */
+  synchronized double cutOffRatio(NodeName self) {
+    long cutOff = reports.keySet().stream().filter(peer -> isCutOffFrom(peer, self)).count();
+    return (double) cutOff / Math.max(1, links.size());
   }
 
   /** Returns the highest index that a working peer has applied; -1 without one. */
   synchronized long appliedIndex() {
-    return reports.values().stream()
-        .filter(MemberHealth::working)
-        .mapToLong(MemberHealth::appliedIndex)
-        .reduce(-1, Math::max);
+    long highest = -1;
+    for (MemberHealth report : reports.values()) {
+      highest = report.working() ? Math.max(highest, report.appliedIndex()) : highest;
+    }
+    return highest;
   }
 
   /** Returns the share of late responses on this member's best link, in both directions. */
   synchronized double lowestLateRatio(NodeName self) {
-    Map<String, Integer> own = lateResponses();
     int late =
         reports.entrySet().stream()
             .mapToInt(
                 report ->
-                    own.getOrDefault(report.getKey().value(), 0)
+                    lateResponses.getOrDefault(report.getKey().value(), 0)
                         + report.getValue().lateResponses().getOrDefault(self.value(), 0))
             .min()
             .orElse(0);
@@ -157,14 +173,6 @@ public final class PeerHealth {
   }
 
   synchronized Map<String, Integer> lateResponses() {
-    Map<String, Integer> late = new HashMap<>();
-    roundTripMillis.forEach(
-        (peer, recent) -> {
-          if (reports.containsKey(peer)) {
-            long limit = Collections.min(recent) + LATE_MILLIS;
-            late.put(peer.value(), (int) recent.stream().filter(took -> took > limit).count());
-          }
-        });
-    return late;
+    return Map.copyOf(lateResponses);
   }
 }

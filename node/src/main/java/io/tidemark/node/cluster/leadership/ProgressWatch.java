@@ -28,7 +28,7 @@ public final class ProgressWatch {
   /** The interval at which the watches of this package must be polled. */
   public static final long POLL_MILLIS = 100;
 
-  private static final long STALLED_MILLIS = 10_000;
+  static final long STALLED_MILLIS = 10_000;
 
   /** After this wait, writing or applying an entry is considered to hang. */
   static final long HUNG_MILLIS = 2_000;
@@ -78,7 +78,7 @@ public final class ProgressWatch {
   }
 
   public void poll() {
-    peers.poll();
+    peers.poll(raft.appliedIndex());
     String before = stall();
     measure();
     String after = stall();
@@ -193,7 +193,7 @@ public final class ProgressWatch {
 
   /** Returns the share of the other members that report, but have a broken link to this one. */
   public double cutOffRatio() {
-    return (double) peers.cutOffFrom(raft.self()).size() / Math.max(1, peers.count());
+    return peers.cutOffRatio(raft.self());
   }
 
   /** Returns what this member reports to the others. */
@@ -217,7 +217,9 @@ public final class ProgressWatch {
     if (!writing.isSlow() && !applying.isSlow()) {
       return "";
     }
-    return "most entries take over %d ms to be %s"
-        .formatted(IndexWaits.SLOW_MILLIS, writing.isSlow() ? "written to its log" : "applied");
+    return "most entries take over "
+        + IndexWaits.SLOW_MILLIS
+        + " ms to be "
+        + (writing.isSlow() ? "written to its log" : "applied");
   }
 }

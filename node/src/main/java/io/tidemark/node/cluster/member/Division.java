@@ -3,6 +3,7 @@ package io.tidemark.node.cluster.member;
 import io.tidemark.core.value.LogPosition;
 import io.tidemark.core.value.NodeName;
 import io.tidemark.node.cluster.leadership.MajorityWatch;
+import io.tidemark.node.cluster.leadership.Voters;
 import io.tidemark.node.cluster.read.ReadIndexes;
 import io.tidemark.node.cluster.start.AddressBook;
 import io.tidemark.node.cluster.watch.ConnectionWatch;
@@ -19,6 +20,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Collectors;
 import org.apache.ratis.proto.RaftProtos.CommitInfoProto;
 import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
 import org.apache.ratis.proto.RaftProtos.RoleInfoProto;
@@ -195,15 +197,17 @@ final class Division implements MajorityWatch.Raft, ConnectionWatch.Raft {
    */
   @Override
   public boolean isMajority(Set<NodeName> members) {
-    RaftConfiguration configuration = division.getRaftConf();
-    Collection<RaftPeer> previous = configuration.getPreviousPeers();
-    return isMajorityOf(configuration.getCurrentPeers(), members)
-        && (previous.isEmpty() || isMajorityOf(previous, members));
+    return voterNames().isMajority(members);
   }
 
-  private static boolean isMajorityOf(Collection<RaftPeer> voters, Set<NodeName> members) {
-    long among = voters.stream().filter(voter -> members.contains(nameOf(voter.getId()))).count();
-    return among > voters.size() / 2;
+  Voters voterNames() {
+    RaftConfiguration configuration = division.getRaftConf();
+    return new Voters(
+        namesOf(configuration.getCurrentPeers()), namesOf(configuration.getPreviousPeers()));
+  }
+
+  private static Set<NodeName> namesOf(Collection<RaftPeer> peers) {
+    return peers.stream().map(peer -> nameOf(peer.getId())).collect(Collectors.toUnmodifiableSet());
   }
 
   /**

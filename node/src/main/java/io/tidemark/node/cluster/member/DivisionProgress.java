@@ -1,13 +1,13 @@
 package io.tidemark.node.cluster.member;
 
 import io.tidemark.core.value.NodeName;
-import io.tidemark.node.cluster.leadership.LeaderNetworkWatch;
+import io.tidemark.node.cluster.leadership.LeadershipService;
 import io.tidemark.node.cluster.leadership.ProgressWatch;
+import io.tidemark.node.cluster.leadership.Voters;
 import io.tidemark.replica.ratis.LeadershipControl;
 import io.tidemark.replica.ratis.ReplicaStateMachine;
 import java.util.Map;
 import java.util.OptionalLong;
-import java.util.Set;
 import java.util.TreeMap;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.RaftServer;
@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * The progress of this node's log, read without waiting for any lock. While a disk hangs, Ratis may
  * hold both the server's and the log's. Thread-safe.
  */
-final class DivisionProgress implements ProgressWatch.Raft, LeaderNetworkWatch.Raft {
+final class DivisionProgress implements ProgressWatch.Raft, LeadershipService.Raft {
 
   private final Division division;
   private final RaftServer.Division ratis;
@@ -110,8 +110,8 @@ final class DivisionProgress implements ProgressWatch.Raft, LeaderNetworkWatch.R
   }
 
   @Override
-  public boolean hasJointConfiguration() {
-    return !ratis.getRaftConf().getPreviousPeers().isEmpty();
+  public Voters voters() {
+    return division.voterNames();
   }
 
   @Override
@@ -127,11 +127,6 @@ final class DivisionProgress implements ProgressWatch.Raft, LeaderNetworkWatch.R
   @Override
   public long snapshotProgress() {
     return ((ReplicaStateMachine) ratis.getStateMachine()).snapshotProgress();
-  }
-
-  @Override
-  public boolean isMajority(Set<NodeName> members) {
-    return division.isMajority(members);
   }
 
   @Override

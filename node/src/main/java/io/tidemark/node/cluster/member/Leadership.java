@@ -4,13 +4,13 @@ import io.tidemark.core.value.NodeName;
 import io.tidemark.node.cluster.exchange.ExchangeClient;
 import io.tidemark.node.cluster.exchange.HandOver;
 import io.tidemark.node.cluster.exchange.PeerRpc;
-import io.tidemark.node.cluster.leadership.PeerHealth;
+import io.tidemark.node.cluster.leadership.LeadershipService;
 import io.tidemark.node.config.HostPort;
 import io.tidemark.node.support.failure.Causes;
 import java.util.Optional;
-import java.util.SortedMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import org.apache.ratis.protocol.RaftClientReply;
 import org.jspecify.annotations.Nullable;
 
@@ -19,17 +19,12 @@ final class Leadership {
 
   private final Division division;
   private final ExchangeClient client;
-  private final PeerHealth health;
-  private final long silentMillisMax;
+  private final Supplier<LeadershipService> policy;
 
-  /**
-   * @param silentMillisMax a follower that has been silent this long is not chosen as successor
-   */
-  Leadership(Division division, ExchangeClient client, PeerHealth health, long silentMillisMax) {
+  Leadership(Division division, ExchangeClient client, Supplier<LeadershipService> policy) {
     this.division = division;
     this.client = client;
-    this.health = health;
-    this.silentMillisMax = silentMillisMax;
+    this.policy = policy;
   }
 
   /** Sends the request to the current leader. Completes normally within the timeout. */
@@ -54,28 +49,39 @@ final class Leadership {
                 failed("leader %s did not respond: %s".formatted(leader, Causes.message(thrown))));
   }
 
-  /** Transfers leadership away from this node. Completes normally within the timeout. */
+  /**
+   * Transfers leadership away from this node, on request. Completes normally within the timeout.
+   */
   CompletableFuture<HandOver.Response> handOverHere(@Nullable NodeName to, long timeoutMillis) {
     if (!division.self().equals(division.leader())) {
-      return notDone("node %s is not the leader".formatted(division.self()));
+      return notLeader();
     }
-    Optional<NodeName> target = to == null ? successor() : Optional.of(to);
+    Optional<NodeName> target = to == null ? policy.get().bestSuccessor() : Optional.of(to);
     if (target.isEmpty()) {
       return notDone("no other voter responds");
     }
     if (target.get().equals(division.self())) {
       return CompletableFuture.completedFuture(done(target.get()));
     }
+    policy.get().beginRequestedTransfer(target.get());
+    return transferTo(target.get(), timeoutMillis);
+  }
+
+  /** Completes normally within the timeout. May wait for Ratis' lock. */
+  CompletableFuture<HandOver.Response> transferTo(NodeName successor, long timeoutMillis) {
+    if (!division.self().equals(division.leader())) {
+      return notLeader();
+    }
     return division
-        .transferLeadership(target.get(), timeoutMillis)
-        .thenApply(reply -> toResponse(reply, target.get()))
+        .transferLeadership(successor, timeoutMillis)
+        .thenApply(reply -> toResponse(reply, successor))
         .exceptionally(
             thrown ->
                 failed(
                     "the transfer to %s failed, so the leader steps down for an election (%s)"
-                        .formatted(target.get(), Causes.message(thrown))))
+                        .formatted(successor, Causes.message(thrown))))
         .completeOnTimeout(
-            failed("%s did not take over within %d ms".formatted(target.get(), timeoutMillis)),
+            failed("%s did not take over within %d ms".formatted(successor, timeoutMillis)),
             timeoutMillis,
             TimeUnit.MILLISECONDS);
   }
@@ -96,14 +102,8 @@ final class Leadership {
     return new HandOver.Response(null, detail);
   }
 
-  /** Returns the responsive voter with the most up-to-date log, a healthy one if possible. */
-  private Optional<NodeName> successor() {
-    SortedMap<NodeName, Long> held = division.heldIndexes();
-    SortedMap<NodeName, Long> silent = division.silentMillis();
-    return division.voters().keySet().stream()
-        .filter(voter -> !voter.equals(division.self()))
-        .filter(voter -> silent.getOrDefault(voter, Long.MAX_VALUE) < silentMillisMax)
-        .max(health.byFitness().thenComparing(voter -> held.getOrDefault(voter, -1L)));
+  private CompletableFuture<HandOver.Response> notLeader() {
+    return notDone("node %s is not the leader".formatted(division.self()));
   }
 
   private static CompletableFuture<HandOver.Response> notDone(String detail) {

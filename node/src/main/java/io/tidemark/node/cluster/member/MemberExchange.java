@@ -358,7 +358,8 @@ final class MemberExchange implements PeerExchange {
         : now.progress()
             .health()
             .withArchiveFault(now.archiver().localFault())
-            .withLateVoters(now.division().lateVoters());
+            .withLateVoters(now.division().lateVoters())
+            .withDraining(self.isDraining());
   }
 
   private Identity identity() {

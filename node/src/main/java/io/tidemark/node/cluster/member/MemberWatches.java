@@ -3,11 +3,10 @@ package io.tidemark.node.cluster.member;
 import io.tidemark.core.fault.FaultHandler;
 import io.tidemark.node.cluster.exchange.ExchangeClient;
 import io.tidemark.node.cluster.leadership.Candidacy;
-import io.tidemark.node.cluster.leadership.LeaderNetworkWatch;
+import io.tidemark.node.cluster.leadership.LeadershipService;
 import io.tidemark.node.cluster.leadership.MajorityWatch;
 import io.tidemark.node.cluster.leadership.PeerHealth;
 import io.tidemark.node.cluster.leadership.ProgressWatch;
-import io.tidemark.node.cluster.leadership.SickLeaderWatch;
 import io.tidemark.node.cluster.start.SecondClusterGuard;
 import io.tidemark.node.cluster.tls.PeerTransport;
 import io.tidemark.node.cluster.watch.CertificateWatch;
@@ -17,6 +16,7 @@ import io.tidemark.node.cluster.watch.LeaderWatch;
 import io.tidemark.node.cluster.watch.PeerProgressWatch;
 import io.tidemark.node.cluster.watch.RollCall;
 import io.tidemark.node.config.Limit;
+import io.tidemark.node.config.Zones;
 import io.tidemark.node.config.identity.StartRefusedException;
 import io.tidemark.node.recovery.archive.Archiver;
 import io.tidemark.node.support.schedule.Recurring;
@@ -41,7 +41,6 @@ final class MemberWatches implements AutoCloseable {
 
   private final Division division;
   private final LeaderWatch leaders;
-  private final MajorityWatch majority;
   private final ConnectionWatch connections;
   private final RollCallProbes rollCallProbes;
   private final RollCall rollCall;
@@ -75,7 +74,6 @@ final class MemberWatches implements AutoCloseable {
     this.electionMillisMax = setup.config().limits().get(Limit.ELECTION_MILLIS_MAX);
     this.candidacy = new Candidacy(electionMillisMax);
     this.ownProgress = new ProgressWatch(log, peerHealth, candidacy);
-    this.majority = new MajorityWatch(division, electionMillisMax);
     this.connections =
         new ConnectionWatch(
             division, 2 * electionMillisMax, RECONNECT_MILLIS, setup.ports().nanoTicker());
@@ -104,8 +102,14 @@ final class MemberWatches implements AutoCloseable {
         Thread.ofPlatform().daemon().name(name).factory());
   }
 
-  void start(PendingSubmissions pending, BackgroundTransfers transfers, Archiver archiver) {
-    watchHealth(transfers);
+  /** Creates the service that decides by these watches whether this member keeps leading. */
+  LeadershipService newLeadershipService(LeadershipService.Cluster cluster, Zones zones) {
+    return new LeadershipService(
+        new LeadershipService.Parts(log, cluster, peerHealth, candidacy, zones, electionMillisMax));
+  }
+
+  void start(PendingSubmissions pending, LeadershipService leadership, Archiver archiver) {
+    watchHealth(leadership);
     Recurring.run(timer, "check the leader", POLL_MILLIS, leaders::leaderlessSinceNanos);
     Recurring.run(
         timer, "time out submissions", POLL_MILLIS, () -> pending.poll(division.leader()));
@@ -120,14 +124,11 @@ final class MemberWatches implements AutoCloseable {
     Recurring.run(diskTimer, "save the members' progress", PROGRESS_MILLIS, progress::save);
   }
 
-  private void watchHealth(BackgroundTransfers transfers) {
-    SickLeaderWatch disk = new SickLeaderWatch(log, transfers, peerHealth, electionMillisMax);
-    LeaderNetworkWatch network =
-        new LeaderNetworkWatch(log, transfers, peerHealth, candidacy, electionMillisMax);
+  private void watchHealth(LeadershipService leadership) {
+    MajorityWatch majority =
+        new MajorityWatch(division, electionMillisMax, leadership::countLostMajority);
     Recurring.run(healthTimer, "measure progress", ProgressWatch.POLL_MILLIS, ownProgress::poll);
-    Recurring.run(healthTimer, "check the leader's disk", ProgressWatch.POLL_MILLIS, disk::poll);
-    Recurring.run(
-        healthTimer, "check the leader's network", ProgressWatch.POLL_MILLIS, network::poll);
+    Recurring.run(healthTimer, "decide who leads", ProgressWatch.POLL_MILLIS, leadership::poll);
     Recurring.run(healthTimer, "check the quorum", POLL_MILLIS, majority::poll);
     Recurring.run(healthTimer, "call the other members", POLL_MILLIS, rollCall::poll);
     Recurring.run(healthTimer, "send large requests", POLL_MILLIS, largeRollCall::poll);

@@ -117,27 +117,31 @@ final class PeerSurvey implements Peers {
             (name, address) -> {
               MemberStatus.Role role =
                   voters.containsKey(name) ? MemberStatus.Role.VOTER : MemberStatus.Role.LISTENER;
-              statuses.add(
-                  inquire(name, address, true, timeoutMillis)
-                      .thenCompose(
-                          response ->
-                              division.clusterId().equals(response.clusterId())
-                                  ? CompletableFuture.completedFuture(
-                                      status(
-                                          name,
-                                          role,
-                                          address,
-                                          response,
-                                          sinceMillis(sentNanos) / 2))
-                                  : awaitsRejoin(
-                                          name,
-                                          address,
-                                          response,
-                                          timeoutMillis - sinceMillis(sentNanos))
-                                      .thenApply(awaits -> down(name, role, address, awaits)))
-                      .exceptionally(thrown -> down(name, role, address, false)));
+              statuses.add(requestStatus(name, role, address, sentNanos, timeoutMillis));
             });
     return all(statuses);
+  }
+
+  /** Completes normally within the timeout. A node that is no longer a voter is down. */
+  CompletableFuture<MemberStatus> statusOfVoter(NodeName name, long timeoutMillis) {
+    @Nullable HostPort address = division.voters().get(name);
+    MemberStatus.Role role = MemberStatus.Role.VOTER;
+    return address == null
+        ? CompletableFuture.completedFuture(down(name, role, "", false))
+        : requestStatus(name, role, address, nanoTicker.getAsLong(), timeoutMillis);
+  }
+
+  private CompletableFuture<MemberStatus> requestStatus(
+      NodeName name, MemberStatus.Role role, HostPort address, long sentNanos, long timeoutMillis) {
+    return inquire(name, address, true, timeoutMillis)
+        .thenCompose(
+            response ->
+                division.clusterId().equals(response.clusterId())
+                    ? CompletableFuture.completedFuture(
+                        status(name, role, address, response, sinceMillis(sentNanos) / 2))
+                    : awaitsRejoin(name, address, response, timeoutMillis - sinceMillis(sentNanos))
+                        .thenApply(awaits -> down(name, role, address.toString(), awaits)))
+        .exceptionally(thrown -> down(name, role, address.toString(), false));
   }
 
   @Override
@@ -404,12 +408,12 @@ final class PeerSurvey implements Peers {
 
   /** A member that loses large packets may still have responded to the roll call. */
   private MemberStatus down(
-      NodeName name, MemberStatus.Role role, HostPort address, boolean awaitsRejoin) {
+      NodeName name, MemberStatus.Role role, String address, boolean awaitsRejoin) {
     return new MemberStatus(
         name,
         role,
         MemberStatus.State.DOWN,
-        address.toString(),
+        address,
         ProcessStatus.UNKNOWN,
         new RaftStatus(
             null, null, -1, -1, -1, health.recent().getOrDefault(name, MemberHealth.UNKNOWN)),

@@ -13,6 +13,7 @@ import io.tidemark.node.cluster.exchange.ExchangeClient;
 import io.tidemark.node.cluster.exchange.HandOver;
 import io.tidemark.node.cluster.exchange.PeerIdentity;
 import io.tidemark.node.cluster.exchange.RaftResponderCheck;
+import io.tidemark.node.cluster.leadership.LeadershipService;
 import io.tidemark.node.cluster.leadership.PeerHealth;
 import io.tidemark.node.cluster.leadership.ProgressWatch;
 import io.tidemark.node.cluster.peer.EncryptionKeyReporter;
@@ -29,6 +30,7 @@ import io.tidemark.node.cluster.start.SecondClusterGuard;
 import io.tidemark.node.cluster.start.SkipAgreement;
 import io.tidemark.node.cluster.tls.PeerTransport;
 import io.tidemark.node.config.Limit;
+import io.tidemark.node.config.Zones;
 import io.tidemark.node.config.identity.DataDirectory;
 import io.tidemark.node.config.identity.Identity;
 import io.tidemark.node.config.identity.NodeFile;
@@ -70,6 +72,7 @@ public final class RaftMember implements LocalMember, AutoCloseable {
   private final LogRoute route;
   private final ReadPoints readPoints;
   private final Leadership leadership;
+  private final LeadershipService leadershipService;
   private final MemberChanges changes;
   private final Peers peers;
   private final IssuerFeed issuers;
@@ -99,9 +102,7 @@ public final class RaftMember implements LocalMember, AutoCloseable {
         new Submitter(division, pending, gate, raft.archive().guard(), setup.ports().nanoTicker());
     this.route = new LogRoute(division, submitter, client, pending);
     PeerHealth peerHealth = new PeerHealth();
-    this.leadership =
-        new Leadership(
-            division, client, peerHealth, setup.config().limits().get(Limit.ELECTION_MILLIS_MAX));
+    this.leadership = new Leadership(division, client, this::leadershipService);
     PeerSurvey survey =
         new PeerSurvey(
             division,
@@ -166,6 +167,9 @@ public final class RaftMember implements LocalMember, AutoCloseable {
             setup.ports().masterKeys(),
             wall,
             setup.ports().random());
+    this.leadershipService =
+        watches.newLeadershipService(
+            new LeadershipPorts(watches.progress(), archiver, survey, leadership), Zones.NONE);
     LongSupplier nanos = setup.ports().nanoTicker();
     VoterClocks clocks =
         new VoterClocks(division.self(), survey::voterClocks, survey::heartbeatClocks, wall, nanos);
@@ -198,10 +202,7 @@ public final class RaftMember implements LocalMember, AutoCloseable {
     try {
       raft.start();
       RaftMember member = new RaftMember(setup, raft);
-      member.watches.start(
-          member.pending,
-          new BackgroundTransfers(member.leadership, member.archiver),
-          member.archiver);
+      member.watches.start(member.pending, member.leadershipService, member.archiver);
       started = true;
       return member;
     } finally {
@@ -374,6 +375,11 @@ public final class RaftMember implements LocalMember, AutoCloseable {
   /** Returns whether this member writes and applies its entries. */
   public ProgressWatch progress() {
     return watches.progress();
+  }
+
+  /** Returns what decides whether this member keeps leading. */
+  public LeadershipService leadershipService() {
+    return leadershipService;
   }
 
   /**

@@ -24,6 +24,7 @@ import java.util.Set;
  * @param slowApplyMillis how long it has recently waited to apply entries, counting only slow
  *     waits; 0 from an earlier version
  * @param lateVoters the voters that have recently responded too late to its requests for votes
+ * @param draining whether it is drained or stopping; false from an earlier version
  */
 public record MemberHealth(
     long appliedIndex,
@@ -37,7 +38,8 @@ public record MemberHealth(
     long snapshotStalledMillis,
     String archiveFault,
     long slowApplyMillis,
-    Set<String> lateVoters) {
+    Set<String> lateVoters,
+    boolean draining) {
 
   /** How many responses of each peer are evaluated. */
   public static final int RESPONSES = 20;
@@ -54,7 +56,7 @@ public record MemberHealth(
     lateVoters = lateVoters == null ? Set.of() : Set.copyOf(lateVoters);
   }
 
-  /** Creates a report without late voters. */
+  /** Creates a report with only what the member's own sensors measure. */
   public MemberHealth(
       long appliedIndex,
       boolean working,
@@ -79,7 +81,8 @@ public record MemberHealth(
         snapshotStalledMillis,
         archiveFault,
         slowApplyMillis,
-        Set.of());
+        Set.of(),
+        false);
   }
 
   /** Creates a report with only the fields that every version sends. */
@@ -105,6 +108,18 @@ public record MemberHealth(
   }
 
   public MemberHealth withArchiveFault(String fault) {
+    return with(fault, lateVoters, draining);
+  }
+
+  public MemberHealth withLateVoters(Set<String> voters) {
+    return with(archiveFault, voters, draining);
+  }
+
+  public MemberHealth withDraining(boolean drains) {
+    return with(archiveFault, lateVoters, drains);
+  }
+
+  private MemberHealth with(String fault, Set<String> late, boolean drains) {
     return new MemberHealth(
         appliedIndex,
         working,
@@ -117,23 +132,8 @@ public record MemberHealth(
         snapshotStalledMillis,
         fault,
         slowApplyMillis,
-        lateVoters);
-  }
-
-  public MemberHealth withLateVoters(Set<String> voters) {
-    return new MemberHealth(
-        appliedIndex,
-        working,
-        stall,
-        slowness,
-        logWaitMillis,
-        lateResponses,
-        links,
-        gaveWay,
-        snapshotStalledMillis,
-        archiveFault,
-        slowApplyMillis,
-        voters);
+        late,
+        drains);
   }
 
   public boolean stalled() {
@@ -156,14 +156,12 @@ public record MemberHealth(
 
   /** Returns whether leadership may be handed to this member. */
   public boolean fitToLead() {
-    return working && soundDiskAndNetwork();
+    return working && !slow() && soundNetwork();
   }
 
-  /** Unlike {@link #fitToLead}, this stays true while the member waits for a sick leader. */
-  public boolean soundDiskAndNetwork() {
-    return !slow()
-        && gaveWay.isEmpty()
-        && count(LinkState.LOSES_LARGE_PACKETS) <= count(LinkState.WORKS);
+  /** Returns whether it has neither given way recently, nor loses large packets on most links. */
+  public boolean soundNetwork() {
+    return gaveWay.isEmpty() && count(LinkState.LOSES_LARGE_PACKETS) <= count(LinkState.WORKS);
   }
 
   private int count(LinkState state) {

@@ -46,7 +46,7 @@ public interface Peers {
   /**
    * Requests that the current leader transfer leadership to another voter.
    *
-   * @param to empty for the voter with the most up-to-date log
+   * @param to empty for the voter that would lead best
    * @return completes within the timeout
    */
   CompletableFuture<LeadershipTransfer> handOver(Optional<NodeName> to, long timeoutMillis);

@@ -19,6 +19,11 @@ public interface SelfReport {
   /** Returns the node's drain state and resource usage. */
   Vitals vitals();
 
+  /** Returns whether the node is drained or stopping. */
+  default boolean isDraining() {
+    return vitals().draining();
+  }
+
   /** Returns what the node has issued, or null while it is starting. */
   default @Nullable TrafficCounts traffic() {
     return null;

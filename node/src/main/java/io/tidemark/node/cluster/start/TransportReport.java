@@ -31,6 +31,11 @@ public record TransportReport(SelfReport node, PeerTransport transport) implemen
   }
 
   @Override
+  public boolean isDraining() {
+    return node.isDraining();
+  }
+
+  @Override
   public @Nullable TrafficCounts traffic() {
     return node.traffic();
   }

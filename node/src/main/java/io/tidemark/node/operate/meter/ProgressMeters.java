@@ -1,17 +1,27 @@
 package io.tidemark.node.operate.meter;
 
+import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
+import io.tidemark.node.cluster.leadership.LeadershipService;
 import io.tidemark.node.cluster.leadership.ProgressWatch;
+import io.tidemark.node.cluster.leadership.Reason;
 import io.tidemark.node.cluster.peer.MemberHealth;
 
-/** Gauges that show a disk or a network that only half works. */
+/** Shows a disk or a network that only half works, and why leadership moves. */
 public final class ProgressMeters {
 
   private ProgressMeters() {}
 
-  /** Registers the gauges of a member. */
-  public static void register(MeterRegistry registry, ProgressWatch progress) {
+  /** Registers the meters of a member. */
+  public static void register(
+      MeterRegistry registry, ProgressWatch progress, LeadershipService leadership) {
+    for (Reason reason : Reason.values()) {
+      FunctionCounter.builder("tidemark.leadership.moves", leadership, it -> it.moves(reason))
+          .description("Transfers and resignations of leadership that this node has started")
+          .tag("reason", reason.word())
+          .register(registry);
+    }
     Gauge.builder("tidemark.stalled.seconds", () -> progress.stalledMillis() / 1e3)
         .description("How long work has been waiting without the log or its applying advancing")
         .register(registry);

@@ -1,16 +1,24 @@
 package io.tidemark.node.cluster.leadership;
 
 import io.tidemark.core.value.NodeName;
+import io.tidemark.node.cluster.peer.MemberHealth;
+import io.tidemark.node.cluster.peer.MemberStatus;
+import io.tidemark.node.cluster.peer.Vitals;
+import io.tidemark.node.config.Zones;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+import java.util.function.Predicate;
 
 /** Member n1, which leads three voters unless a test changes that. */
 final class FakeRaft
-    implements ProgressWatch.Raft, LeaderNetworkWatch.Raft, SickLeaderWatch.Transfers {
+    implements ProgressWatch.Raft, LeadershipService.Raft, LeadershipService.Cluster {
 
   static final NodeName N1 = new NodeName("n1");
   static final NodeName N2 = new NodeName("n2");
@@ -28,11 +36,35 @@ final class FakeRaft
   boolean locked;
   boolean joint;
   boolean needsSnapshot;
-  boolean needsArchive;
-  boolean canWriteArchive = true;
+  boolean syncArchive;
+  boolean archiveFailing;
+  boolean probesHang;
+  Predicate<NodeName> writesArchive = _ -> true;
+  Function<NodeName, MemberStatus> statuses = voter -> status(voter, Zones.NONE, committed, false);
   int unansweredBytes;
   long snapshotProgress = -1;
   boolean candidacyAllowed = true;
+
+  LeadershipService service(
+      PeerHealth peers, Candidacy candidacy, Zones zones, long electionMillisMax) {
+    return new LeadershipService(
+        new LeadershipService.Parts(this, this, peers, candidacy, zones, electionMillisMax));
+  }
+
+  /** Returns the status of a voter that follows n1. */
+  static MemberStatus status(NodeName voter, Zones zones, long appliedIndex, boolean drained) {
+    Vitals vitals = new Vitals(drained, 0, 0, -1, 0, null, null, null, zones, false);
+    return new MemberStatus(
+        voter,
+        MemberStatus.Role.VOTER,
+        MemberStatus.State.UP,
+        "",
+        new MemberStatus.ProcessStatus("", "", 0, vitals),
+        new MemberStatus.RaftStatus("", N1, 1, appliedIndex, appliedIndex, MemberHealth.UNKNOWN),
+        !drained,
+        "",
+        false);
+  }
 
   /** Adds an entry, which the followers store at once. */
   void append() {
@@ -96,8 +128,12 @@ final class FakeRaft
   }
 
   @Override
-  public boolean isMajority(Set<NodeName> members) {
-    return members.size() > voters / 2;
+  public Voters voters() {
+    Set<NodeName> names = new HashSet<>();
+    for (int number = 1; number <= voters; number++) {
+      names.add(new NodeName("n" + number));
+    }
+    return new Voters(names, joint ? names : Set.of());
   }
 
   @Override
@@ -106,18 +142,8 @@ final class FakeRaft
   }
 
   @Override
-  public void transferTo(NodeName successor) {
+  public void transferTo(NodeName successor, long timeoutMillis) {
     actions.add("transfer " + successor);
-  }
-
-  @Override
-  public void offerTo(List<NodeName> candidates) {
-    actions.add("offer " + candidates);
-  }
-
-  @Override
-  public boolean hasJointConfiguration() {
-    return joint;
   }
 
   @Override
@@ -136,12 +162,30 @@ final class FakeRaft
   }
 
   @Override
-  public boolean needsArchive() {
-    return needsArchive;
+  public MemberHealth health() {
+    return new MemberHealth(applied, true, "", "", 0, Map.of())
+        .withArchiveFault(archiveFailing ? "access denied" : "");
   }
 
   @Override
-  public boolean canWriteArchive() {
-    return canWriteArchive;
+  public boolean isArchiveSync() {
+    return syncArchive;
+  }
+
+  @Override
+  public boolean isArchiveFailing() {
+    return archiveFailing;
+  }
+
+  @Override
+  public CompletableFuture<Boolean> canWriteArchive(NodeName voter) {
+    return CompletableFuture.completedFuture(writesArchive.test(voter));
+  }
+
+  @Override
+  public CompletableFuture<MemberStatus> status(NodeName voter) {
+    return probesHang
+        ? new CompletableFuture<>()
+        : CompletableFuture.completedFuture(statuses.apply(voter));
   }
 }

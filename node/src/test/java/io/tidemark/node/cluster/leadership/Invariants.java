@@ -44,14 +44,21 @@ final class Invariants {
 
   /** Runs a situation, and describes the first invariant that it violates. */
   static Optional<String> violation(Situation situation) {
-    SimulatedCluster cluster = new SimulatedCluster(situation);
+    return violation(situation, 0);
+  }
+
+  /**
+   * @param calmMillis how long to run with all pauses after the last change
+   */
+  static Optional<String> violation(Situation situation, long calmMillis) {
+    SimulatedCluster cluster =
+        new SimulatedCluster(situation).runUntil(situation.changes().getLast() + calmMillis);
     return Optional.of(new Invariants(cluster).check())
         .filter(violated -> !violated.isEmpty())
         .map(violated -> violated + ": " + cluster);
   }
 
   private String check() {
-    cluster.runUntil(situation.changes().getLast());
     if (!settles()) {
       return mayKeepMoving() ? "" : "leadership does not settle";
     }
@@ -130,18 +137,22 @@ final class Invariants {
           Condition.READS_HANG),
       blocksReplies(member),
       hasAny(
-          member,
-          Condition.LOSES_INCOMING_LARGE_PACKETS,
-          Condition.CLOSED_PORT,
-          Condition.FSYNC_3000_MILLIS,
-          Condition.READS_CRAWL),
+              member,
+              Condition.LOSES_INCOMING_LARGE_PACKETS,
+              Condition.CLOSED_PORT,
+              Condition.FSYNC_3000_MILLIS)
+          || (member.has(Condition.READS_CRAWL) && !situation.idle()),
       member.has(DRAINED),
       situation.archive() == ArchiveMode.ASYNC && member.has(NO_ARCHIVE),
       hasAny(member, Condition.FSYNC_1300_MILLIS, Condition.FSYNC_400_MILLIS)
-          || (member.has(Condition.READS_SLOW) && !member.has(Condition.OVERLOADED_AS_LEADER)),
+          || (member.has(Condition.READS_SLOW) && !seemsOverloaded(member)),
       // The zone's rule waits five minutes while a voter doesn't serve.
       !member.has(IN_PREFERRED_ZONE) && cluster.rafts.stream().allMatch(Invariants::serves)
     };
+  }
+
+  private static boolean seemsOverloaded(SimulatedRaft member) {
+    return hasAny(member, Condition.OVERLOADED_AS_LEADER, Condition.LATE_REPORTS);
   }
 
   private static boolean serves(SimulatedRaft member) {

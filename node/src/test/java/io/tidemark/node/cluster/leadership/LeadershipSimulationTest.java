@@ -1,43 +1,65 @@
 package io.tidemark.node.cluster.leadership;
 
-import static io.tidemark.node.cluster.leadership.Condition.DOWN;
-import static io.tidemark.node.cluster.leadership.Condition.DRAINED;
-import static io.tidemark.node.cluster.leadership.Condition.FSYNC_1300_MILLIS;
-import static io.tidemark.node.cluster.leadership.Condition.NO_ARCHIVE;
-import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.tidemark.core.archive.ArchiveMode;
-import io.tidemark.node.cluster.leadership.Situation.Fault;
 import java.util.List;
+import java.util.Optional;
+import java.util.SplittableRandom;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
-/** Shows what the separate rules do when two conditions meet. */
+/** Runs the real sensors and the policy in virtual time. */
 final class LeadershipSimulationTest {
 
-  @Test
-  void aDrainedVoterAndTheArchiveTradeLeadership() {
-    Situation situation =
-        Situation.of(3, Fault.of(DRAINED, 1), Fault.of(NO_ARCHIVE, 2, 3)).with(ArchiveMode.SYNC);
-    SimulatedCluster cluster = new SimulatedCluster(situation).runUntil(60_000);
-    assertTrue(cluster.elections.size() > 20, cluster::toString);
+  private static final int HISTORIES_DEFAULT = 60;
+
+  /** Outlasts the ten minutes for which a former leader is avoided. */
+  private static final long CALM_MILLIS = 660_000;
+
+  @ParameterizedTest
+  @EnumSource
+  void aScenarioHasItsOutcome(Scenario scenario) {
+    assertEquals(Optional.empty(), scenario.violation());
   }
 
-  @Test
-  void aSlowVoterAndOneThatIsDownElectNobody() {
-    Situation situation =
-        Situation.of(
-            3,
-            Fault.of(DOWN, 3),
-            Fault.of(FSYNC_1300_MILLIS, 2),
-            Fault.of(DOWN, 1).from(10_600).until(11_000));
-    SimulatedCluster cluster = new SimulatedCluster(situation).runUntil(70_000);
-    assertTrue(cluster.outageMillis() >= 60_000, cluster::toString);
-  }
-
-  @Test
-  void otherPairsViolateTheInvariantsToo() {
+  @ParameterizedTest
+  @ValueSource(ints = {3, 5})
+  void noPairOfConditionsViolatesAnInvariant(int voters) {
     List<String> violations =
-        Pairs.of(3, 0).stream().flatMap(it -> Invariants.violation(it).stream()).toList();
-    assertTrue(violations.size() > 2, violations::toString);
+        Pairs.of(voters, Long.getLong("simulation.base", 0)).parallelStream()
+            .flatMap(situation -> Invariants.violation(situation).stream())
+            .toList();
+    assertEquals("", String.join("\n", violations));
+  }
+
+  @Test
+  @Tag("slow")
+  void noFreshHistoryViolatesAnInvariant() {
+    long first = Long.getLong("simulation.base", new SplittableRandom().nextLong(1L << 62));
+    List<String> violations =
+        LongStream.range(first, first + Integer.getInteger("simulation.seeds", HISTORIES_DEFAULT))
+            .parallel()
+            .mapToObj(Histories::of)
+            .flatMap(situation -> Invariants.violation(situation, CALM_MILLIS).stream())
+            .toList();
+    assertEquals(
+        "",
+        String.join("\n", violations),
+        "replay one with -Dsimulation.seeds=1 -Dsimulation.base=SEED");
+  }
+
+  @Test
+  void aSeedAlwaysGivesTheSameRun() {
+    for (long seed = 0; seed < 5; seed++) {
+      assertEquals(run(seed), run(seed));
+    }
+  }
+
+  private static String run(long seed) {
+    return new SimulatedCluster(Histories.of(seed)).runUntil(300_000).toString();
   }
 }

@@ -13,7 +13,8 @@ class MajorityWatchTest {
   private static final long SILENCE_MAX = 2_000;
 
   private final Followers raft = new Followers();
-  private final MajorityWatch watch = new MajorityWatch(raft, SILENCE_MAX);
+  private int moves;
+  private final MajorityWatch watch = new MajorityWatch(raft, SILENCE_MAX, () -> moves++);
 
   @Test
   void aLeaderWithoutResponsesStepsDownAtTheThirdCheck() {
@@ -22,6 +23,14 @@ class MajorityWatchTest {
     assertEquals(0, raft.stepsDown);
     check(1);
     assertEquals(1, raft.stepsDown);
+  }
+
+  @Test
+  void aStepDownThatMustBeRepeatedIsOneMove() {
+    raft.leadsFor(60_000).silent("n2", 9_000).silent("n3", 9_000);
+    check(9);
+    assertEquals(3, raft.stepsDown);
+    assertEquals(1, moves);
   }
 
   @Test

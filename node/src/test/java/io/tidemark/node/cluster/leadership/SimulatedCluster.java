@@ -51,7 +51,7 @@ final class SimulatedCluster {
   final Situation situation;
   final List<SimulatedRaft> rafts = new ArrayList<>();
   final List<SimulatedMember> members = new ArrayList<>();
-  final Set<NodeName> names;
+  final Voters voters;
   final List<Move> moves = new ArrayList<>();
   final List<Election> elections = new ArrayList<>();
 
@@ -70,7 +70,8 @@ final class SimulatedCluster {
     for (int number = 1; number <= situation.voters(); number++) {
       rafts.add(new SimulatedRaft(number, situation.voters(), rafts, random));
     }
-    names = rafts.stream().map(raft -> raft.name).collect(Collectors.toUnmodifiableSet());
+    voters =
+        new Voters(rafts.stream().map(raft -> raft.name).collect(Collectors.toSet()), Set.of());
     reportPhases = random.longs(situation.voters(), 0, 10).map(it -> it * POLL_MILLIS).toArray();
     for (SimulatedRaft raft : rafts) {
       raft.setTime(nowMillis);

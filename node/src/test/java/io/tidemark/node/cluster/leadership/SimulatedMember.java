@@ -6,6 +6,7 @@ import static io.tidemark.node.cluster.leadership.Condition.IN_PREFERRED_ZONE;
 import static io.tidemark.node.cluster.leadership.Condition.LATE_REPORTS;
 import static io.tidemark.node.cluster.leadership.Condition.NO_ARCHIVE;
 import static io.tidemark.node.cluster.leadership.Condition.NO_REPORTS;
+import static io.tidemark.node.cluster.leadership.Condition.VERSION_1_2;
 import static io.tidemark.node.cluster.leadership.SimulatedRaft.ELECTION_MILLIS_MAX;
 
 import io.tidemark.core.archive.ArchiveMode;
@@ -14,6 +15,7 @@ import io.tidemark.node.cluster.peer.MemberHealth;
 import io.tidemark.node.cluster.peer.MemberStatus;
 import io.tidemark.node.cluster.peer.Vitals;
 import io.tidemark.node.config.Zones;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.OptionalLong;
@@ -23,9 +25,12 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
-/** One process of a member: the real sensors and rules, connected to a {@link SimulatedRaft}. */
+/** One process of a member: the real sensors and policy, connected to a {@link SimulatedRaft}. */
 final class SimulatedMember
-    implements ProgressWatch.Raft, MajorityWatch.Raft, LeaderNetworkWatch.Raft {
+    implements ProgressWatch.Raft,
+        MajorityWatch.Raft,
+        LeadershipService.Raft,
+        LeadershipService.Cluster {
 
   private static final long ROLL_CALL_MILLIS_MAX = 5_000;
   private static final long STATUS_MILLIS_MAX = 800;
@@ -37,8 +42,8 @@ final class SimulatedMember
   private final PeerHealth peers = new PeerHealth();
   private final Candidacy candidacy = new Candidacy(ELECTION_MILLIS_MAX);
   private final ProgressWatch progress = new ProgressWatch(this, peers, candidacy);
-  private final MajorityWatch majority = new MajorityWatch(this, ELECTION_MILLIS_MAX);
-  private ReleasedRules rules;
+  private final MajorityWatch majority = new MajorityWatch(this, ELECTION_MILLIS_MAX, () -> {});
+  private LeadershipService service;
 
   /** When each member last responded to a small and to a large call, by its number. */
   private final long[] smallResponseMillis;
@@ -52,32 +57,60 @@ final class SimulatedMember
 
   private long storeTestMillis;
 
+  /** A writer that has failed notices only at its next attempt that the store has returned. */
+  private long writerRetryMillis = Long.MIN_VALUE;
+
   SimulatedMember(SimulatedRaft raft, SimulatedCluster cluster) {
     this.raft = raft;
     this.cluster = cluster;
     this.smallResponseMillis = new long[cluster.rafts.size() + 1];
     this.largeResponseMillis = new long[cluster.rafts.size() + 1];
     this.storeTestMillis = cluster.nowMillis();
-    Set<NodeName> others = new HashSet<>(cluster.names);
+    Set<NodeName> others = new HashSet<>(cluster.voters.current());
     others.remove(raft.name);
     peers.retain(others);
-    rules = newRules();
+    service = newService();
   }
 
-  private ReleasedRules newRules() {
-    return new ReleasedRules(this, cluster, peers, candidacy);
+  private LeadershipService newService() {
+    return new LeadershipService(
+        new LeadershipService.Parts(this, this, peers, candidacy, zones(), ELECTION_MILLIS_MAX));
   }
 
   /** Acts as if all pauses had ended, so that a slow cycle shows without waiting for it. */
   void skipPauses() {
-    rules = newRules();
+    service = newService();
   }
 
   void poll() {
     testStore();
+    if (!canWriteArchive()) {
+      writerRetryMillis = cluster.nowMillis() + 1_000;
+    }
     progress.poll();
-    rules.poll();
+    if (!raft.has(DRAINED)) {
+      service.resumed();
+    } else if (!raft.has(VERSION_1_2)) {
+      var _ = service.drained();
+    } else if (raft.leads() && cluster.nowMillis() % 1_000 == 0) {
+      leaveLikeVersion12();
+    }
+    service.poll();
     majority.poll();
+  }
+
+  /** A drained leader of that version hands over to any voter that serves. */
+  private void leaveLikeVersion12() {
+    cluster.members.stream()
+        .filter(voter -> canCall(voter.raft) && voter.serves())
+        .max(
+            Comparator.comparing((SimulatedMember voter) -> voter.canWriteArchive())
+                .thenComparing(voter -> voter.previousReport.fitToLead()))
+        .ifPresent(voter -> transferTo(voter.self(), 2_000));
+  }
+
+  private boolean serves() {
+    return !raft.has(DRAINED) && progress.stall().isEmpty();
   }
 
   /** Like the standby check: every 30 s, and a failure counts when it is repeated 3 s later. */
@@ -88,24 +121,38 @@ final class SimulatedMember
     }
   }
 
-  boolean canWriteArchive() {
+  private boolean canWriteArchive() {
     return cluster.situation.archive() == ArchiveMode.OFF || !raft.has(NO_ARCHIVE);
   }
 
-  MemberHealth health() {
+  @Override
+  public MemberHealth health() {
     return progress.health().withArchiveFault(archiveFault);
+  }
+
+  @Override
+  public boolean isArchiveSync() {
+    return cluster.situation.archive() == ArchiveMode.SYNC;
+  }
+
+  @Override
+  public boolean isArchiveFailing() {
+    return raft.isReady() && cluster.nowMillis() <= writerRetryMillis;
   }
 
   /** Responds to the roll call of all other members. */
   void report() {
-    MemberHealth current = health();
+    MemberHealth current = health().withDraining(raft.has(DRAINED) && !raft.has(VERSION_1_2));
     boolean late = cluster.nowMillis() / 1_000 % 2 == 0;
     for (SimulatedMember caller : cluster.members) {
       if (caller != this) {
         boolean delayed =
             raft.has(LATE_REPORTS) || raft.isOverloaded() || caller.raft.isOverloaded();
+        MemberHealth sent = raft.has(LATE_REPORTS) ? previousReport : current;
         caller.call(
-            raft, raft.has(LATE_REPORTS) ? previousReport : current, delayed && late ? 500 : 1);
+            raft,
+            caller.raft.has(VERSION_1_2) ? sent.withDraining(false) : sent,
+            delayed && late ? 500 : 1);
       }
     }
     previousReport = current;
@@ -133,14 +180,19 @@ final class SimulatedMember
     return raft.reaches(peer) && raft.largePacketsReach(peer) && peer.largePacketsReach(raft);
   }
 
-  CompletableFuture<MemberStatus> status(NodeName voter) {
+  /** Version 1.2 asks whether a voter is drained only for a drain or the zone. */
+  @Override
+  public CompletableFuture<MemberStatus> status(NodeName voter) {
     SimulatedMember peer = cluster.member(voter);
-    boolean responds = peer == this || canCall(peer.raft);
-    return cluster.after(responds ? 0 : STATUS_MILLIS_MAX, () -> peer.ownStatus(responds));
+    boolean responds = canCall(peer.raft);
+    return cluster.after(
+        responds ? 0 : STATUS_MILLIS_MAX, () -> peer.ownStatus(responds, !raft.has(VERSION_1_2)));
   }
 
-  private MemberStatus ownStatus(boolean responds) {
-    Vitals vitals = new Vitals(raft.has(DRAINED), 0, 0, -1, 0, null, null, null, zones(), false);
+  private MemberStatus ownStatus(boolean responds, boolean showsDraining) {
+    Vitals vitals =
+        new Vitals(
+            showsDraining && raft.has(DRAINED), 0, 0, -1, 0, null, null, null, zones(), false);
     return new MemberStatus(
         raft.name,
         MemberStatus.Role.VOTER,
@@ -153,19 +205,20 @@ final class SimulatedMember
             ? new MemberStatus.RaftStatus(
                 "", leader(), raft.term, raft.committed, raft.applied, previousReport)
             : MemberStatus.RaftStatus.UNKNOWN,
-        responds && !raft.has(DRAINED) && progress.stall().isEmpty(),
+        responds && serves(),
         "",
         false);
   }
 
-  Zones zones() {
+  private Zones zones() {
     return cluster.situation.has(IN_PREFERRED_ZONE)
         ? new Zones(raft.has(IN_PREFERRED_ZONE) ? "preferred" : "other", "preferred")
         : Zones.NONE;
   }
 
   /** A follower's test runs a little later than the leader's own. */
-  CompletableFuture<Boolean> canWriteArchive(NodeName voter) {
+  @Override
+  public CompletableFuture<Boolean> canWriteArchive(NodeName voter) {
     SimulatedMember peer = cluster.member(voter);
     if (cluster.situation.archive() == ArchiveMode.OFF) {
       return CompletableFuture.completedFuture(true);
@@ -177,13 +230,17 @@ final class SimulatedMember
   }
 
   private boolean respondToStoreTest() {
+    if (!canWriteArchive()) {
+      storeTestMillis = Math.min(storeTestMillis, cluster.nowMillis());
+    }
     return canWriteArchive();
   }
 
-  void transferTo(NodeName successor) {
+  @Override
+  public void transferTo(NodeName successor, long timeoutMillis) {
     SimulatedRaft target = cluster.member(successor).raft;
     cluster.moved(raft, target);
-    raft.transferTo(target);
+    raft.transferTo(target, timeoutMillis);
   }
 
   @Override
@@ -262,12 +319,12 @@ final class SimulatedMember
 
   @Override
   public boolean isMajority(Set<NodeName> members) {
-    return members.size() > cluster.rafts.size() / 2;
+    return cluster.voters.isMajority(members);
   }
 
   @Override
-  public boolean hasJointConfiguration() {
-    return false;
+  public Voters voters() {
+    return cluster.voters;
   }
 
   @Override

@@ -31,7 +31,8 @@ import org.jspecify.annotations.Nullable;
  * <ol>
  *   <li>No entry commits before the leader has flushed it, but heartbeats need no disk.
  *   <li>A candidate asks for pre-votes, and then for votes, which each voter first writes to disk.
- *   <li>A transfer blocks new entries until the successor has them all, for at most two seconds.
+ *       After a round in which they were late, it waits longer, as {@code ElectionRounds} does.
+ *   <li>A transfer blocks new entries until the successor has them all, or it times out.
  * </ol>
  */
 final class SimulatedRaft {
@@ -39,7 +40,6 @@ final class SimulatedRaft {
   static final long ELECTION_MILLIS_MIN = 600;
   static final long ELECTION_MILLIS_MAX = 1_200;
 
-  private static final long TRANSFER_MILLIS_MAX = 2_000;
   private static final long NEVER = Long.MAX_VALUE / 4;
 
   /** Clients stop sending when this many entries wait. */
@@ -75,9 +75,10 @@ final class SimulatedRaft {
   private @Nullable SimulatedRaft successor;
   private long transferEndMillis;
   private long heardMillis;
-  private long timeoutMillis;
+  private long campaignMillis;
   private long votingUntilMillis = Long.MIN_VALUE;
   private long winMillis = NEVER;
+  private int lateRounds;
   private long flushing = -1;
   private long flushBeganMillis;
   private long applying = -1;
@@ -190,10 +191,11 @@ final class SimulatedRaft {
 
   private void follow(@Nullable SimulatedRaft elected) {
     leader = elected;
+    lateRounds = elected == null ? lateRounds : 0;
     silenced = false;
     successor = null;
     winMillis = NEVER;
-    timeoutMillis = nowMillis + random.nextLong(ELECTION_MILLIS_MIN, ELECTION_MILLIS_MAX);
+    campaignMillis = nowMillis + random.nextLong(ELECTION_MILLIS_MIN, ELECTION_MILLIS_MAX);
   }
 
   void flush() {
@@ -250,7 +252,7 @@ final class SimulatedRaft {
       applying = crawls ? applied + 1 : committed;
       applyBeganMillis = nowMillis;
     }
-    long applyMillis = crawls ? 400 : has(READS_SLOW) || isOverloaded() ? 1_200 : 0;
+    long applyMillis = crawls ? 400 : has(READS_SLOW) || isOverloaded() ? 1_400 : 0;
     if (applying >= 0 && !has(READS_HANG) && nowMillis - applyBeganMillis >= applyMillis) {
       applied = applying;
       applying = -1;
@@ -267,12 +269,15 @@ final class SimulatedRaft {
     if (target != null) {
       if (nowMillis >= transferEndMillis) {
         successor = null;
-      } else if (matchIndex[target.number] >= last && reaches(target) && target.canCampaign()) {
+      } else if (matchIndex[target.number] >= last
+          && reaches(target)
+          && target.term == term
+          && target.canCampaign()) {
         target.requestVotes(target.possibleVoters());
       }
     } else if (nowMillis >= winMillis) {
       becomeLeader();
-    } else if (!leads() && nowMillis >= timeoutMillis && winMillis == NEVER && !has(LOG_HANGS)) {
+    } else if (!leads() && nowMillis >= campaignMillis && winMillis == NEVER && !has(LOG_HANGS)) {
       follow(null);
       List<SimulatedRaft> willing = possibleVoters();
       willing.removeIf(SimulatedRaft::refusesPreVotes);
@@ -310,16 +315,21 @@ final class SimulatedRaft {
     for (SimulatedRaft voter : willing) {
       voter.learn(term);
       voter.votingUntilMillis = sentMillis + voter.fsyncMillis();
-      voter.timeoutMillis += voter.votingUntilMillis - nowMillis;
+      voter.campaignMillis += voter.votingUntilMillis - nowMillis;
     }
     long[] delays = willing.stream().mapToLong(SimulatedRaft::fsyncMillis).sorted().toArray();
     int needed = voters.size() / 2;
     long majorityMillis = delays.length < needed ? NEVER : delays[needed - 1];
-    long waitMillis = ELECTION_MILLIS_MAX;
+    long waitMillis =
+        lateRounds == 0 || delays.length < needed
+            ? ELECTION_MILLIS_MAX
+            : 5 * lateRounds * ELECTION_MILLIS_MAX;
     votingUntilMillis = sentMillis + Math.min(majorityMillis, waitMillis);
-    timeoutMillis = votingUntilMillis;
+    campaignMillis = votingUntilMillis;
     if (majorityMillis <= waitMillis) {
       winMillis = votingUntilMillis;
+    } else if (delays.length >= needed) {
+      lateRounds = Math.min(lateRounds + 1, 2);
     }
   }
 
@@ -332,10 +342,10 @@ final class SimulatedRaft {
     Arrays.fill(respondedMillis, nowMillis - ELECTION_MILLIS_MAX - 1);
   }
 
-  void transferTo(SimulatedRaft target) {
+  void transferTo(SimulatedRaft target, long timeoutMillis) {
     if (leads() && successor == null && !(has(LOG_HANGS) && hangHoldsLock)) {
       successor = target;
-      transferEndMillis = nowMillis + TRANSFER_MILLIS_MAX;
+      transferEndMillis = nowMillis + timeoutMillis;
     }
   }
 

@@ -4,15 +4,18 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.tidemark.core.value.NodeName;
 import io.tidemark.node.cluster.peer.MemberHealth;
+import io.tidemark.node.config.Zones;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-final class SickLeaderWatchTest {
+/** The moves that a leader's disk causes. */
+final class SickDiskTest {
 
   private final FakeRaft raft = new FakeRaft();
   private final PeerHealth peers = new PeerHealth();
-  private final SickLeaderWatch watch = new SickLeaderWatch(raft, raft, peers, 1_200);
+  private final LeadershipService service =
+      raft.service(peers, new Candidacy(1_200), Zones.NONE, 1_200);
   private long followersSlowApplyMillis;
 
   @Test
@@ -84,7 +87,7 @@ final class SickLeaderWatchTest {
   void aSlowLeaderHandsOverAtMostOnceInFiveMinutes() {
     writeFor(60_000, 0);
     writeFor(10_000, 800);
-    assertActions("offer [n2, n3]");
+    assertActions("transfer n2");
     raft.term = 3;
     writeFor(290_000, 800);
     assertEquals(1, raft.actions.size());
@@ -95,7 +98,7 @@ final class SickLeaderWatchTest {
   @Test
   void aHandOverThatFailedIsRetried() {
     writeFor(40_000, 800);
-    assertActions("offer [n2, n3]", "offer [n2, n3]");
+    assertActions("transfer n2", "transfer n3");
   }
 
   @Test
@@ -124,13 +127,13 @@ final class SickLeaderWatchTest {
     applySlowly(5, 5);
     assertActions();
     applySlowly(1, 1);
-    assertActions("offer [n2, n3]");
+    assertActions("transfer n2");
   }
 
   @Test
   void oneLateLinkIsNoOverload() {
     applySlowly(0, 9);
-    assertActions("offer [n2, n3]");
+    assertActions("transfer n2");
   }
 
   @Test
@@ -140,7 +143,7 @@ final class SickLeaderWatchTest {
     assertActions();
     followersSlowApplyMillis = 1_000;
     applySlowly(0, 0);
-    assertActions("offer [n2, n3]");
+    assertActions("transfer n2");
   }
 
   @Test
@@ -192,7 +195,7 @@ final class SickLeaderWatchTest {
 
   @Test
   void aLeaderThatIsBehindWaitsForASuccessorThatCanWriteTheSyncArchive() {
-    raft.needsArchive = true;
+    raft.syncArchive = true;
     followersReport(farAhead(0).withArchiveFault("access denied"));
     applyTwicePerSecond(60_000);
     assertActions();
@@ -203,8 +206,9 @@ final class SickLeaderWatchTest {
 
   @Test
   void aLeaderThatIsBehindGivesWayIfNoVoterCanWriteTheSyncArchive() {
-    raft.needsArchive = true;
-    raft.canWriteArchive = false;
+    raft.syncArchive = true;
+    raft.archiveFailing = true;
+    raft.writesArchive = _ -> false;
     followersReport(farAhead(0).withArchiveFault("store unreachable"));
     applyTwicePerSecond(4_500);
     assertActions("transfer n2");
@@ -223,10 +227,12 @@ final class SickLeaderWatchTest {
   }
 
   @Test
-  void aLeaderThatHangsGivesWayEvenIfNoFollowerCanWriteTheSyncArchive() {
-    raft.needsArchive = true;
+  void aLeaderThatHangsForTenSecondsGivesWayEvenIfNoFollowerCanWriteTheSyncArchive() {
+    raft.syncArchive = true;
     followersReport(farAhead(0).withArchiveFault("access denied"));
-    pass(4_100);
+    pass(10_000);
+    assertActions();
+    pass(100);
     assertActions("transfer n2");
   }
 
@@ -241,7 +247,7 @@ final class SickLeaderWatchTest {
   void aLeaderThatWritesSlowlyHandsOverEvenIfItsFollowersApplySlowly() {
     followersReport(new MemberHealth(0, true, "", "", 0, Map.of(), Map.of(), "", 0, "", 9_000));
     writeFor(10_000, 800);
-    assertActions("offer [n2, n3]");
+    assertActions("transfer n2");
   }
 
   private static MemberHealth farAhead(long slowApplyMillis) {
@@ -279,7 +285,7 @@ final class SickLeaderWatchTest {
       }
       pass(800);
       raft.commitAndApply();
-      watch.poll();
+      service.poll();
     }
   }
 
@@ -296,13 +302,13 @@ final class SickLeaderWatchTest {
       raft.append();
       pass(fsyncMillis);
       raft.commitAndApply();
-      watch.poll();
+      service.poll();
     }
   }
 
   private void pass(long millis) {
     for (long passed = 0; passed < millis; passed += ProgressWatch.POLL_MILLIS) {
-      watch.poll();
+      service.poll();
     }
   }
 

@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.tidemark.core.value.NodeName;
 import io.tidemark.node.cluster.peer.LinkState;
 import io.tidemark.node.cluster.peer.MemberHealth;
+import io.tidemark.node.config.Zones;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -21,13 +22,17 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-final class LeaderNetworkWatchTest {
+/** The moves that a leader's network causes. */
+final class SickNetworkTest {
+
+  /** A probe's result is seen at the next poll. */
+  private static final long PROBE_MILLIS = ProgressWatch.POLL_MILLIS;
 
   private final FakeRaft raft = new FakeRaft();
   private final PeerHealth peers = new PeerHealth();
   private final Candidacy candidacy = new Candidacy(1_200);
   private final ProgressWatch progress = new ProgressWatch(raft, peers, candidacy);
-  private LeaderNetworkWatch watch = new LeaderNetworkWatch(raft, raft, peers, candidacy, 1_200);
+  private LeadershipService service = raft.service(peers, candidacy, Zones.NONE, 1_200);
 
   /** What every follower reports about its links. */
   private final Map<String, LinkState> links =
@@ -40,7 +45,8 @@ final class LeaderNetworkWatchTest {
   private long logWaitMillis;
   private long followersApplied;
 
-  LeaderNetworkWatchTest() {
+  SickNetworkTest() {
+    raft.writesArchive = voter -> !withoutArchive.contains(voter);
     pass(1_000);
   }
 
@@ -84,7 +90,7 @@ final class LeaderNetworkWatchTest {
     assertActions();
   }
 
-  static Stream<Named<Consumer<LeaderNetworkWatchTest>>> doubts() {
+  static Stream<Named<Consumer<SickNetworkTest>>> doubts() {
     return Stream.of(
         Named.of("the followers' disks are slow", test -> test.logWaitMillis = 1_000),
         Named.of("their reports are old", test -> test.reporting = false),
@@ -100,7 +106,7 @@ final class LeaderNetworkWatchTest {
 
   @ParameterizedTest
   @MethodSource("doubts")
-  void aLeaderStaysWithoutAProvenReplacement(Consumer<LeaderNetworkWatchTest> doubt) {
+  void aLeaderStaysWithoutAProvenReplacement(Consumer<SickNetworkTest> doubt) {
     links.put("n1", LinkState.DOWN);
     largePacketsArrive = false;
     loseAppend(0);
@@ -122,15 +128,15 @@ final class LeaderNetworkWatchTest {
   @Test
   void anUnreachableLeaderTransfersWithGrowingPausesAndNeverResigns() {
     links.put("n1", LinkState.DOWN);
-    pass(3_000);
+    pass(3_000 + PROBE_MILLIS);
     assertActions("transfer n2");
-    pass(3_000);
+    pass(3_000 + PROBE_MILLIS);
     assertActions("transfer n2", "transfer n3");
     raft.actions.clear();
-    for (long seconds : new long[] {27, 60, 120, 240, 480, 600, 600}) {
-      pass(1_000 * seconds - 100);
+    for (long millis : new long[] {26_900, 60_000, 120_000, 240_000, 480_000, 600_000, 600_000}) {
+      pass(millis);
       assertActions();
-      pass(100);
+      pass(PROBE_MILLIS);
       assertActions("transfer n2");
       raft.actions.clear();
     }
@@ -147,13 +153,13 @@ final class LeaderNetworkWatchTest {
 
   @Test
   void inSyncTheSuccessorMustBeAbleToWriteTheArchive() {
-    raft.needsArchive = true;
+    raft.syncArchive = true;
     withoutArchive.addAll(Set.of(N2, N3));
     links.put("n1", LinkState.DOWN);
     pass(60_000);
     assertActions();
     withoutArchive.remove(N3);
-    pass(100);
+    pass(100 + PROBE_MILLIS);
     assertActions("transfer n3");
   }
 
@@ -161,13 +167,13 @@ final class LeaderNetworkWatchTest {
   void inAsyncAnOutageOfTheArchiveDoesNotKeepAnUnreachableLeader() {
     withoutArchive.addAll(Set.of(N2, N3));
     links.put("n1", LinkState.DOWN);
-    pass(3_000);
+    pass(3_000 + PROBE_MILLIS);
     assertActions("transfer n2");
   }
 
   @Test
   void theWaitsGrowWithTheElectionTimeout() {
-    watch = new LeaderNetworkWatch(raft, raft, peers, candidacy, 10_000);
+    service = raft.service(peers, candidacy, Zones.NONE, 10_000);
     loseAppend(0);
     pass(25_000);
     assertActions();
@@ -259,7 +265,7 @@ final class LeaderNetworkWatchTest {
     for (long passed = 0; passed < millis; passed += ProgressWatch.POLL_MILLIS) {
       raft.followers.keySet().forEach(this::respond);
       progress.poll();
-      watch.poll();
+      service.poll();
     }
   }
 

@@ -1,0 +1,97 @@
+package io.tidemark.node.cluster.leadership;
+
+import io.tidemark.core.value.NodeName;
+import io.tidemark.node.cluster.leadership.Observation.Follower;
+import io.tidemark.node.cluster.leadership.Observation.Leader;
+import io.tidemark.node.cluster.peer.MemberHealth;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Compares the followers with their leader and with each other, by their {@link Defect}s.
+ *
+ * @param probe corrects the reports, which may be old or of an earlier version; null without one
+ */
+record Successors(Observation seen, @Nullable ProbeResult probe) {
+
+  /** Returns the followers that lack the trigger's defect, and add no graver one. */
+  List<Follower> allowedBy(Trigger trigger) {
+    Set<Defect> own = defectsOfLeader();
+    return trigger.better().stream()
+        .filter(it -> passesProbe(it, trigger.reason()))
+        .filter(
+            it ->
+                defectsOf(it).stream()
+                    .noneMatch(
+                        defect -> defect.isGraverThan(trigger.defect()) && !own.contains(defect)))
+        .toList();
+  }
+
+  private boolean passesProbe(Follower follower, Reason reason) {
+    if (probe == null) {
+      return true;
+    }
+    ProbeResult.Response response = probe.responses().get(follower.name());
+    if (response == null) {
+      return reason == Reason.CUT_OFF; // That may be the leader's fault, and the reports remain.
+    }
+    return switch (reason) {
+      case ARCHIVE -> response.canWriteArchive() && !probe.leaderCanWriteArchive();
+      case DRAINED -> response.keepsUp();
+      case ZONE -> response.keepsUp() && response.inPreferredZone();
+      default -> true;
+    };
+  }
+
+  /** Orders the followers so that the best successor is the greatest. */
+  Comparator<Follower> ranking() {
+    return Comparator.comparing((Follower it) -> !it.report().equals(MemberHealth.UNKNOWN))
+        .thenComparing(this::defectsOf, Defect.BETTER_IS_GREATER)
+        // This comes late, because a follower that waits for a sick leader isn't working either.
+        .thenComparing(it -> it.report().working())
+        .thenComparing(Trigger::appliesQuickly)
+        .thenComparingLong(Follower::matchIndex)
+        .thenComparing(Follower::name, Comparator.<NodeName>reverseOrder());
+  }
+
+  private Set<Defect> defectsOf(Follower follower) {
+    MemberHealth report = follower.report();
+    ProbeResult.Response response = probe == null ? null : probe.responses().get(follower.name());
+    Set<Defect> defects = Defect.reportedIn(report, seen.timeouts());
+    if (response == null ? !report.archiveFault().isEmpty() : !response.canWriteArchive()) {
+      defects.add(noArchive());
+    }
+    if (follower.lagMillis() >= seen.timeouts().behindMillis()) {
+      defects.add(Defect.APPLYING_BEHIND);
+    }
+    if (response == null ? report.draining() : response.draining()) {
+      defects.add(Defect.DRAINED);
+    }
+    if (response == null || !response.inPreferredZone()) {
+      defects.add(Defect.OUTSIDE_ZONE);
+    }
+    return defects;
+  }
+
+  /** Includes those that justify no move, because a successor may share them. */
+  private Set<Defect> defectsOfLeader() {
+    Leader leader = seen.leader();
+    Set<Defect> defects = Defect.reportedIn(leader.health(), seen.timeouts());
+    defects.remove(Defect.COMMITS_NOTHING); // Such a voter can't take over.
+    boolean archiveFails =
+        leader.archiveFailingMillis() > 0 || !leader.health().archiveFault().isEmpty();
+    if (archiveFails && (probe == null || !probe.leaderCanWriteArchive())) {
+      defects.add(noArchive());
+    }
+    if (leader.drained()) {
+      defects.add(Defect.DRAINED);
+    }
+    return defects;
+  }
+
+  private Defect noArchive() {
+    return seen.syncArchive() ? Defect.NO_SYNC_ARCHIVE : Defect.NO_ASYNC_ARCHIVE;
+  }
+}
