@@ -31,7 +31,7 @@ record LeadershipPorts(
 
   @Override
   public boolean isArchiveFailing() {
-    return false; // The archiver hands over by itself.
+    return archiver.isFailing();
   }
 
   @Override

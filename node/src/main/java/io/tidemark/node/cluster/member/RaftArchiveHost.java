@@ -13,7 +13,6 @@ import io.tidemark.node.cluster.exchange.PeerExchange;
 import io.tidemark.node.cluster.exchange.PeerRpc;
 import io.tidemark.node.cluster.exchange.ProbeStore;
 import io.tidemark.node.cluster.exchange.ReportArchive;
-import io.tidemark.node.cluster.leadership.PeerHealth;
 import io.tidemark.node.log.StateReader;
 import io.tidemark.node.log.Submission;
 import io.tidemark.node.recovery.archive.ArchiveHost;
@@ -36,7 +35,6 @@ record RaftArchiveHost(
     Submitter submitter,
     PeerSurvey peers,
     PeerExchange local,
-    PeerHealth health,
     InstantSource wall)
     implements ArchiveHost {
   private static final long TIMEOUT_MILLIS = 1_500;
@@ -103,21 +101,6 @@ record RaftArchiveHost(
     return peers
         .send(voter, PeerRpc.PROBE_STORE, request, local::probeStore, timeoutMillis)
         .thenApply(ProbeStore.Response::result);
-  }
-
-  @Override
-  public boolean isWorking(NodeName voter) {
-    return health.of(voter).working();
-  }
-
-  @Override
-  public boolean isHealthy(NodeName voter) {
-    return health.of(voter).fitToLead();
-  }
-
-  @Override
-  public void handOver(NodeName successor) {
-    var _ = division.transferLeadership(successor, TIMEOUT_MILLIS);
   }
 
   @Override

@@ -157,8 +157,7 @@ public final class RaftMember implements LocalMember, AutoCloseable {
     this.archiver =
         new Archiver(
             setup.config(),
-            new RaftArchiveHost(
-                division, this, submitter, survey, raft.exchange(), peerHealth, wall),
+            new RaftArchiveHost(division, this, submitter, survey, raft.exchange(), wall),
             raft.archive(),
             new BackupWorkspace(
                 stateMachine::openBackup,

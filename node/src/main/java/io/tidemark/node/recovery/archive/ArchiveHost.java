@@ -32,13 +32,4 @@ public interface ArchiveHost extends StateReader {
   /** Has a voter, which may be this node, run {@link Archiver#probe}. */
   CompletableFuture<StoreProbe.Result> probe(
       NodeName voter, @Nullable UUID race, long timeoutMillis);
-
-  /** Returns whether another voter last reported that it applies the leader's entries. */
-  boolean isWorking(NodeName voter);
-
-  /** Returns whether another voter last reported that its health lets it lead. */
-  boolean isHealthy(NodeName voter);
-
-  /** Starts to transfer this node's leadership. */
-  void handOver(NodeName successor);
 }

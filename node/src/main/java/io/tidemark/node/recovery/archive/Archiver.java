@@ -15,19 +15,14 @@ import io.tidemark.node.support.failure.Causes;
 import io.tidemark.node.support.objectstore.ArchiveLocation;
 import java.io.IOException;
 import java.time.InstantSource;
-import java.util.Collection;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.ThreadFactory;
-import java.util.function.Function;
-import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -35,13 +30,10 @@ import org.slf4j.LoggerFactory;
 
 /**
  * A member's part in archiving. It runs a writer while this node leads a cluster that archives, and
- * hands leadership over if only another voter can write. Threads start when needed. Thread-safe.
+ * tests whether this node could write. Threads start when needed. Thread-safe.
  */
 public final class Archiver implements ArchiveControl, AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Archiver.class);
-
-  /** How long the writer must have failed before the voters are probed. */
-  private static final long HAND_OVER_MILLIS = 2_000;
 
   private static final long CHECK_MILLIS_MAX = 2_000;
   private static final long FLUSH_MILLIS_MAX = 1_000;
@@ -65,10 +57,8 @@ public final class Archiver implements ArchiveControl, AutoCloseable {
   private final Semaphore probes = new Semaphore(PROBES_MAX);
 
   private volatile @Nullable WriterTerm term;
+  private volatile boolean failing;
   private volatile boolean closed;
-
-  // Only used by the polling thread.
-  private long handOverDueMillis;
 
   public Archiver(
       NodeConfig config,
@@ -110,6 +100,7 @@ public final class Archiver implements ArchiveControl, AutoCloseable {
       current = null;
       term = null;
     }
+    failing = current != null && current.error() != null;
     ArchiveRecord record = feed.enabled();
     if (record == null || closed) {
       standby.reset(UNTESTED);
@@ -129,7 +120,6 @@ public final class Archiver implements ArchiveControl, AutoCloseable {
       begin(record, leading);
     } else {
       current.measureLagMillis();
-      watch(current);
       locations.poll(store);
     }
   }
@@ -161,90 +151,13 @@ public final class Archiver implements ArchiveControl, AutoCloseable {
     Segment.Author author =
         new Segment.Author(record.id(), clusterId, leading, random.nextLong(1, Long.MAX_VALUE));
     WriterTerm begun = new WriterTerm(author, host, feed, store, workspace, wall);
-    handOverDueMillis = feed.elapsedMillis() + HAND_OVER_MILLIS;
     term = begun;
     begun.start();
   }
 
-  private void watch(WriterTerm current) {
-    long now = feed.elapsedMillis();
-    if (current.error() == null) {
-      handOverDueMillis = now + HAND_OVER_MILLIS;
-    } else if (now >= handOverDueMillis && host.voters().size() > 1) {
-      handOverDueMillis = now + CHECK_MILLIS_MAX + HAND_OVER_MILLIS;
-      Thread.startVirtualThread(() -> handOver(current));
-    }
-  }
-
-  private void handOver(WriterTerm failing) {
-    List<NodeName> fit = betterWriters(self, host.voters(), this::canWrite);
-    List<NodeName> successors = successors(fit, host::isWorking, host::isHealthy, isSync());
-    if (!successors.isEmpty() && failing.isCurrent() && failing.error() != null) {
-      NodeName successor = successors.get(random.nextInt(successors.size()));
-      LOG.warn("node {} hands leadership to {}, which can write the archive", self, successor);
-      host.handOver(successor);
-    }
-  }
-
-  /**
-   * Returns the voters that can write while the leader can't. The leader takes the same test, so
-   * leadership never circles among nodes that fare alike. A second round must confirm the first,
-   * because an outage for all nodes may have begun or ended between their tests. Blocks.
-   */
-  static List<NodeName> betterWriters(
-      NodeName leader,
-      Collection<NodeName> voters,
-      Function<NodeName, CompletableFuture<Boolean>> canWrite) {
-    List<NodeName> unconfirmed = compare(leader, voters, canWrite);
-    return unconfirmed.isEmpty() ? List.of() : compare(leader, unconfirmed, canWrite);
-  }
-
-  private static List<NodeName> compare(
-      NodeName leader,
-      Collection<NodeName> voters,
-      Function<NodeName, CompletableFuture<Boolean>> canWrite) {
-    Map<NodeName, CompletableFuture<Boolean>> checks = new TreeMap<>();
-    checks.put(leader, canWrite.apply(leader));
-    voters.forEach(voter -> checks.computeIfAbsent(voter, canWrite));
-    List<NodeName> fit =
-        checks.entrySet().stream()
-            .filter(check -> check.getValue().join())
-            .map(Map.Entry::getKey)
-            .toList();
-    return fit.contains(leader) ? List.of() : fit;
-  }
-
-  /**
-   * In {@code sync}, an unhealthy voter is better than none, because nothing is acknowledged
-   * meanwhile.
-   */
-  static List<NodeName> successors(
-      List<NodeName> voters,
-      Predicate<NodeName> isWorking,
-      Predicate<NodeName> isHealthy,
-      boolean sync) {
-    List<NodeName> working = voters.stream().filter(isWorking).toList();
-    List<NodeName> healthy = working.stream().filter(isHealthy).toList();
-    return healthy.isEmpty() && sync ? working : healthy;
-  }
-
-  /**
-   * Completes with whether the archive lets a voter replace a sick leader: it can write, or the
-   * mode is {@code async} and no voter can.
-   */
-  public CompletableFuture<Boolean> isFitToLead(NodeName voter) {
-    CompletableFuture<Boolean> writes = canWrite(voter);
-    if (isSync()) {
-      return writes;
-    }
-    CompletableFuture<Boolean> anotherWrites =
-        host.voters().stream()
-            .filter(other -> !other.equals(voter))
-            .map(this::canWrite)
-            .reduce(
-                CompletableFuture.completedFuture(false),
-                (a, b) -> a.thenCombine(b, Boolean::logicalOr));
-    return writes.thenCompose(can -> can ? writes : anotherWrites.thenApply(another -> !another));
+  /** Returns whether this node leads, and fails to write. Reads only a volatile field. */
+  public boolean isFailing() {
+    return failing;
   }
 
   /** Completes with whether a voter can write the archive now, or with true if there is none. */
@@ -261,11 +174,17 @@ public final class Archiver implements ArchiveControl, AutoCloseable {
    * @param race names the object that all voters try to create; null to check the existing archive
    */
   public CompletableFuture<StoreProbe.Result> probe(@Nullable UUID race) {
+    if (race != null) {
+      return start(() -> StoreProbe.race(store.unchecked(), race));
+    }
     return start(
-        () ->
-            race == null
-                ? StoreProbe.check(store.get(), names, record().orElseThrow(), feed::elapsedMillis)
-                : StoreProbe.race(store.unchecked(), race));
+            () -> StoreProbe.check(store.get(), names, record().orElseThrow(), feed::elapsedMillis))
+        .whenComplete(
+            (result, _) -> {
+              if (result == null || result.error() != null) {
+                standby.hurry();
+              }
+            });
   }
 
   /**

@@ -30,6 +30,7 @@ final class StandbyCheck {
   private final Supplier<CompletableFuture<StoreProbe.Result>> test;
   private final LongSupplier millis;
   private volatile String fault = ArchiveControl.UNTESTED;
+  private volatile boolean hurried;
 
   private @Nullable CompletableFuture<StoreProbe.Result> running;
   private boolean lastFailed;
@@ -58,10 +59,16 @@ final class StandbyCheck {
     }
   }
 
+  /** Tests without the usual interval, because another test has failed. Any thread may call it. */
+  void hurry() {
+    hurried = true;
+  }
+
   void poll() {
     long now = millis.getAsLong();
     if (running == null) {
-      if (now >= dueMillis) {
+      if (now >= dueMillis || (hurried && !lastFailed)) {
+        hurried = false;
         running = test.get().exceptionally(e -> StoreProbe.Result.failed(Causes.message(e)));
         dueMillis = now + TEST_MILLIS_MAX;
       }

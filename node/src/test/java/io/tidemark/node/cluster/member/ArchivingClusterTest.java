@@ -21,6 +21,7 @@ import io.tidemark.core.encryption.WrappedKey;
 import io.tidemark.core.incarnation.IncarnationCommand;
 import io.tidemark.core.value.NodeName;
 import io.tidemark.crypto.MasterKey;
+import io.tidemark.node.cluster.leadership.Reason;
 import io.tidemark.node.cluster.peer.MemberChange;
 import io.tidemark.node.cluster.peer.MemberChange.Action;
 import io.tidemark.node.cluster.peer.MemberChange.Verdict;
@@ -94,16 +95,15 @@ final class ArchivingClusterTest {
       commit(cutOff, GATED);
 
       assertNotEquals(cutOff.name, cluster.leader().name);
-      assertFalse(cluster.leader().member().archive().isFitToLead(cutOff.name).join());
+      assertEquals(1, cutOff.member().leadershipService().moves(Reason.ARCHIVE));
+      assertFalse(cluster.leader().member().archive().canWrite(cutOff.name).join());
       assertEquals(cluster.leader().name.value(), cutOff.member().archive().status().node());
 
       LocalNode leader = cluster.leader();
       Archiver archiver = leader.member().archive();
       assertTrue(archiver.isSync());
       commit(leader, new ArchiveCommand.SetMode(ArchiveMode.ASYNC, true));
-      await(() -> !archiver.isSync() && !archiver.isFitToLead(cutOff.name).join());
-      cluster.nodes.forEach(node -> clientOf(node).goDown());
-      assertTrue(archiver.isFitToLead(cutOff.name).join(), "it is no worse than the others");
+      await(() -> !archiver.isSync());
       assertFalse(archiver.canWrite(cutOff.name).join());
     }
   }
@@ -295,8 +295,8 @@ final class ArchivingClusterTest {
 
       Archiver archiver = cluster.node(1).member().archive();
       await(() -> archiver.history().strayVoters().equals(List.of("n3")));
-      await(() -> archiver.isFitToLead(alias.name).join());
-      assertFalse(archiver.isFitToLead(stray.name).join());
+      await(() -> archiver.canWrite(alias.name).join());
+      assertFalse(archiver.canWrite(stray.name).join());
       await(
           () ->
               alias.member().peers().statuses(1_000).join().stream()

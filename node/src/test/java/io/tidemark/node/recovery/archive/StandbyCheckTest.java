@@ -34,6 +34,20 @@ final class StandbyCheckTest {
   }
 
   @Test
+  void anotherTestsFailureBringsTheNextOneForward() {
+    result.complete(StoreProbe.Result.PASSED);
+    assertEquals("", faultAfter(0));
+
+    result = CompletableFuture.completedFuture(StoreProbe.Result.failed("denied"));
+    check.hurry();
+    assertEquals("", faultAfter(1));
+    check.hurry();
+    assertEquals("", faultAfter(1));
+    assertEquals(2, tests);
+    assertEquals("denied", faultAfter(StandbyCheck.RETRY_MILLIS));
+  }
+
+  @Test
   void aHungTestIsAFaultAndIsNotRepeated() {
     assertEquals(ArchiveControl.UNTESTED, faultAfter(0));
     assertEquals(StandbyCheck.SILENT, faultAfter(StandbyCheck.TEST_MILLIS_MAX));

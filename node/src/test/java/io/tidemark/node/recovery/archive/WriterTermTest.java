@@ -222,20 +222,5 @@ final class WriterTermTest {
         NodeName voter, @Nullable UUID race, long timeoutMillis) {
       throw new AssertionError("a writer calls no peer");
     }
-
-    @Override
-    public boolean isWorking(NodeName voter) {
-      return true;
-    }
-
-    @Override
-    public boolean isHealthy(NodeName voter) {
-      return true;
-    }
-
-    @Override
-    public void handOver(NodeName successor) {
-      throw new AssertionError("a writer calls no peer");
-    }
   }
 }
