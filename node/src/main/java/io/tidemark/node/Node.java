@@ -201,10 +201,9 @@ public final class Node implements NodeServices {
     ClockWatch watch = new ClockWatch(config.name(), started.peers(), nanos);
     clock = watch;
     serving = begun;
-    DrainService service =
-        new DrainService(config, begun.issuance(), started, started.peers(), drainThread);
-    service.start();
-    drainService = service;
+    drainService =
+        new DrainService(
+            config, begun.issuance(), started.leadershipService(), started.peers(), drainThread);
     new LeaderZoneService(
             config.name(),
             config.zones(),

@@ -200,11 +200,7 @@ public final class Diagnosis {
                 "has lost its data and waits to be rejoined",
                 found.needingQuorum("Run", "tidemark member rejoin " + name));
         case SILENT -> warnOf(name, "doesn't respond", revival(member));
-        case DRAINED ->
-            warnOf(
-                name,
-                "is drained and issues no IDs",
-                Remedy.run("After the maintenance, run", "tidemark node undrain " + name));
+        case DRAINED -> warnOfDrained(member);
         case UNREADY ->
             warnOf(
                 name,
@@ -224,6 +220,35 @@ public final class Diagnosis {
                     name,
                     capitalized(risk),
                     capitalized(checks.loneFounderAdvice())));
+  }
+
+  private void warnOfDrained(Member member) {
+    String condition = "is drained and issues no IDs";
+    String undrain = "tidemark node undrain " + member.name();
+    if (!member.name().equals(cluster.leader())) {
+      warnOf(member.name(), condition, Remedy.run("After the maintenance, run", undrain));
+    } else if (isSoleWriter(member)) {
+      warnOf(
+          member.name(),
+          condition + ", but leads because no voter that serves can write the archive",
+          Remedy.run(
+              "Don't stop it until another voter can write. To end the drain, run", undrain));
+    } else {
+      warnOf(
+          member.name(),
+          condition + ", but leads until a healthy voter that serves can take over",
+          Remedy.run("After the maintenance, run", undrain));
+    }
+  }
+
+  private boolean isSoleWriter(Member member) {
+    List<Member> serving =
+        checks.voters().stream()
+            .filter(voter -> MemberCondition.of(voter) == MemberCondition.READY)
+            .toList();
+    return member.archiveFault() == null
+        && !serving.isEmpty()
+        && serving.stream().allMatch(voter -> voter.archiveFault() != null);
   }
 
   /** Membership can change only with a quorum. */

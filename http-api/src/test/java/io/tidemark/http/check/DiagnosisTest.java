@@ -177,6 +177,26 @@ final class DiagnosisTest {
     assertEquals(List.of("warning archive n2"), summary(diagnosis));
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "denied, denied, because no voter that serves can write the archive",
+    "denied, , until a healthy voter that serves can take over"
+  })
+  void aDrainedLeaderSaysWhyItLeads(String second, @Nullable String third, String why)
+      throws IOException {
+    String json =
+        """
+        {'self':'n1','leader':'n1','members':[{'name':'n1','role':'voter','state':'up','draining':true},
+         {'name':'n2','role':'voter','state':'up','archive_fault':'%s'},
+         {'name':'n3','role':'voter','state':'up','archive_fault':%s}]}
+        """
+            .formatted(second, third == null ? "null" : "'" + third + "'");
+    Diagnosis diagnosis = new Diagnosis(cluster(json.replace("'", "\"")), null, NOW);
+    assertEquals(
+        List.of("n1 is drained and issues no IDs, but leads " + why),
+        bad(diagnosis).stream().map(Finding::message).toList());
+  }
+
   private static String archiveSeverities(
       ArchiveMode mode, FakeArchiveControl writer, boolean configured) throws IOException {
     Diagnosis diagnosis = of("enforce", UP, UP);

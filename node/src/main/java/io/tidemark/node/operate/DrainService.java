@@ -1,21 +1,18 @@
 package io.tidemark.node.operate;
 
 import io.tidemark.core.value.NodeName;
+import io.tidemark.node.cluster.leadership.DrainListener;
 import io.tidemark.node.cluster.peer.DrainControl;
-import io.tidemark.node.cluster.peer.LeadershipTransfer;
 import io.tidemark.node.cluster.peer.MemberStatus;
 import io.tidemark.node.cluster.peer.Peers;
 import io.tidemark.node.config.Limit;
 import io.tidemark.node.config.NodeConfig;
-import io.tidemark.node.log.ReplicatedLog;
 import io.tidemark.node.service.request.Problem;
-import io.tidemark.node.support.schedule.Recurring;
-import java.util.Comparator;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -27,8 +24,8 @@ import org.slf4j.LoggerFactory;
  *   <li>A drained node issues no IDs. It reports itself as drained before its final check that
  *       another member is serving. So if two nodes are drained concurrently, they can't both rely
  *       on the other.
- *   <li>A drained node does not stay leader. It still campaigns, because its log may be the only
- *       one that is recent enough to win, and then transfers leadership to a serving voter.
+ *   <li>A drained node still campaigns, because its log may be the only one that is recent enough
+ *       to win. The leadership policy then moves leadership on, if another voter can take over.
  * </ol>
  */
 public final class DrainService implements DrainControl {
@@ -36,24 +33,16 @@ public final class DrainService implements DrainControl {
   private static final Logger LOG = LoggerFactory.getLogger(DrainService.class);
 
   private static final long STATUS_MILLIS_MAX = 800;
-  private static final long HAND_OVER_MILLIS_MAX = 2_000;
 
-  /** The interval at which a drained node checks whether it is the leader. */
-  private static final long POLL_MILLIS = 1_000;
-
-  /** A slow leader is better than one that can't write the archive. */
-  private static final Comparator<MemberStatus.RaftStatus> SUITABILITY =
-      Comparator.comparing((MemberStatus.RaftStatus voter) -> voter.health().working())
-          .thenComparing(voter -> voter.health().archiveFault().isEmpty())
-          .thenComparing(voter -> voter.health().fitToLead())
-          .thenComparingLong(MemberStatus.RaftStatus::commitIndex);
+  /** Enough for a probe and a transfer. */
+  private static final long HAND_OVER_MILLIS_MAX = 3_000;
 
   private final NodeName self;
   private final long requestMillisMax;
   private final Work work;
-  private final ReplicatedLog log;
+  private final DrainListener leadership;
   private final Peers peers;
-  private final ScheduledExecutorService thread;
+  private final Executor thread;
   private volatile boolean drained;
 
   /** The work that stops while the node is drained. */
@@ -81,22 +70,13 @@ public final class DrainService implements DrainControl {
    * @param thread used only by this service; the caller shuts it down
    */
   public DrainService(
-      NodeConfig config,
-      Work work,
-      ReplicatedLog log,
-      Peers peers,
-      ScheduledExecutorService thread) {
+      NodeConfig config, Work work, DrainListener leadership, Peers peers, Executor thread) {
     this.self = config.name();
     this.requestMillisMax = config.limits().get(Limit.REQUEST_MILLIS_MAX);
     this.work = work;
-    this.log = log;
+    this.leadership = leadership;
     this.peers = peers;
     this.thread = thread;
-  }
-
-  /** Starts checking periodically whether leadership must be transferred. */
-  public void start() {
-    Recurring.run(thread, "transfer leadership", POLL_MILLIS, this::transferIfDrained);
   }
 
   /** Returns whether the node is drained. */
@@ -153,7 +133,7 @@ public final class DrainService implements DrainControl {
       return stopping();
     }
     LOG.info("node {} is drained until it is resumed", self);
-    String leading = transferLeadership();
+    String leading = awaitSuccessor();
     return DrainResult.done(
         quiet ? leading : "requests were still pending after %d ms".formatted(requestMillisMax));
   }
@@ -161,6 +141,7 @@ public final class DrainService implements DrainControl {
   private DrainResult doResume() {
     if (drained) {
       work.resume();
+      leadership.resumed();
       drained = false;
       LOG.info("node {} serves again", self);
     }
@@ -178,32 +159,21 @@ public final class DrainService implements DrainControl {
             .formatted(self));
   }
 
-  private void transferIfDrained() {
-    if (drained) {
-      String leading = transferLeadership();
-      if (!leading.isEmpty()) {
-        LOG.info("drained node {}: {}", self, leading);
-      }
-    }
-  }
-
-  /** Transfers leadership if this node has it. Returns why that failed, or an empty string. */
-  private String transferLeadership() {
-    if (!self.equals(log.leader())) {
-      return "";
-    }
-    Optional<NodeName> successor =
-        successors().stream()
-            .max(Comparator.comparing(MemberStatus::raft, SUITABILITY))
-            .map(MemberStatus::name);
-    if (successor.isEmpty()) {
+  /** Waits until this node doesn't lead. Returns why it still does, or an empty string. */
+  private String awaitSuccessor() {
+    CompletableFuture<Void> replaced = leadership.drained();
+    if (!replaced.isDone() && successors().isEmpty()) {
       return "it is still the leader, because no other voter serves";
     }
-    return switch (peers.handOver(successor, HAND_OVER_MILLIS_MAX).join()) {
-      case LeadershipTransfer.Done _ -> "";
-      case LeadershipTransfer.Failed(String why) ->
-          "it could not transfer leadership, and will retry while it is the leader: " + why;
-    };
+    return replaced
+        .orTimeout(HAND_OVER_MILLIS_MAX, TimeUnit.MILLISECONDS)
+        .handle(
+            (_, timeout) ->
+                timeout == null
+                    ? ""
+                    : "it is still the leader, until another voter can take over (see: tidemark"
+                        + " cluster findings)")
+        .join();
   }
 
   /** Returns the other voters that are serving. */

@@ -5,9 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.tidemark.core.value.NodeName;
+import io.tidemark.node.cluster.leadership.DrainListener;
 import io.tidemark.node.cluster.peer.DrainControl;
 import io.tidemark.node.cluster.peer.FakePeers;
-import io.tidemark.node.cluster.peer.LeadershipTransfer;
 import io.tidemark.node.cluster.peer.MemberHealth;
 import io.tidemark.node.cluster.peer.MemberStatus;
 import io.tidemark.node.cluster.peer.MemberStatus.ProcessStatus;
@@ -15,18 +15,16 @@ import io.tidemark.node.cluster.peer.MemberStatus.RaftStatus;
 import io.tidemark.node.config.HostPort;
 import io.tidemark.node.config.NodeConfig;
 import io.tidemark.node.config.NodeConfigs;
-import io.tidemark.node.issue.TestingNode;
 import io.tidemark.node.service.request.Problem;
 import io.tidemark.node.support.schedule.TestingScheduler;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
@@ -34,11 +32,26 @@ import org.junit.jupiter.api.Test;
 
 final class DrainServiceTest {
 
-  private final TestingNode node = new TestingNode();
+  private final FakeLeadership leadership = new FakeLeadership();
   private final FakePeers peers = new FakePeers();
   private final FakeWork work = new FakeWork();
   private final TestingScheduler thread = new TestingScheduler();
-  private final DrainService service = new DrainService(config(), work, node.log, peers, thread);
+  private final DrainService service = new DrainService(config(), work, leadership, peers, thread);
+
+  private final class FakeLeadership implements DrainListener {
+    private CompletableFuture<Void> replaced = CompletableFuture.completedFuture(null);
+
+    @Override
+    public CompletableFuture<Void> drained() {
+      work.done.add("give up leadership");
+      return replaced;
+    }
+
+    @Override
+    public void resumed() {
+      work.done.add("allow leadership");
+    }
+  }
 
   /** A workload that the test can observe. */
   private final class FakeWork implements DrainService.Work {
@@ -74,18 +87,13 @@ final class DrainServiceTest {
   }
 
   private static MemberStatus voter(NodeName name, long commitIndex, boolean ready) {
-    return voter(name, commitIndex, ready, MemberHealth.UNKNOWN);
-  }
-
-  private static MemberStatus voter(
-      NodeName name, long commitIndex, boolean ready, MemberHealth health) {
     return new MemberStatus(
         name,
         MemberStatus.Role.VOTER,
         MemberStatus.State.UP,
         "h:1",
         ProcessStatus.UNKNOWN,
-        new RaftStatus(null, null, -1, commitIndex, -1, health),
+        new RaftStatus(null, null, -1, commitIndex, -1, MemberHealth.UNKNOWN),
         ready,
         ready ? "" : "draining",
         false);
@@ -98,8 +106,6 @@ final class DrainServiceTest {
             voter(FakePeers.N1, 9, true),
             voter(FakePeers.N2, 7, true),
             voter(FakePeers.N3, 8, true));
-    peers.handover = new LeadershipTransfer.Done(FakePeers.N3);
-    service.start();
   }
 
   private DrainControl.DrainResult done(
@@ -113,7 +119,7 @@ final class DrainServiceTest {
   void aStoppingNodeRefusesBothChanges() {
     ScheduledExecutorService stopped = Executors.newSingleThreadScheduledExecutor();
     stopped.shutdown();
-    DrainService stopping = new DrainService(config(), work, node.log, peers, stopped);
+    DrainService stopping = new DrainService(config(), work, leadership, peers, stopped);
     DrainControl.DrainResult refusal =
         DrainControl.DrainResult.refused(DrainControl.Verdict.NOT_SERVING, "n1 is stopping");
     assertEquals(refusal, stopping.drain(false).resultNow());
@@ -121,35 +127,20 @@ final class DrainServiceTest {
   }
 
   @Test
-  void drainingStopsIssuingTransfersLeadershipToTheMostCurrentVoterAndIsReversible() {
+  void drainingStopsIssuingThenGivesUpLeadershipAndIsReversible() {
     assertEquals(DrainControl.DrainResult.done(""), done(() -> service.drain(false)));
     assertTrue(service.isDrained());
-    assertEquals(List.of("pause"), work.done);
+    assertEquals(List.of("pause", "give up leadership"), work.done);
     assertEquals(Problem.Code.DRAINING, work.why == null ? null : work.why.code());
-    assertEquals(List.of(Optional.of(FakePeers.N3)), peers.drainRequests);
 
     assertEquals(
         DrainControl.DrainResult.done(""), done(() -> service.drain(false)), "drained already");
-    assertEquals(List.of("pause"), work.done);
+    assertEquals(List.of("pause", "give up leadership"), work.done);
 
     assertEquals(DrainControl.DrainResult.done(""), done(service::resume));
     assertFalse(service.isDrained());
     assertEquals(DrainControl.DrainResult.done(""), done(service::resume), "already serving");
-    assertEquals(List.of("pause", "resume"), work.done);
-  }
-
-  @Test
-  void theSuccessorCanWriteTheArchiveAndIsHealthyIfPossible() {
-    MemberHealth slow = new MemberHealth(9, true, "", "its disk is slow", 900, Map.of());
-    MemberStatus ahead = voter(FakePeers.N3, 8, true, slow);
-    peers.statuses = List.of(voter(FakePeers.N2, 7, true), ahead);
-    done(() -> service.drain(false));
-    peers.statuses =
-        List.of(
-            voter(FakePeers.N2, 9, true, MemberHealth.UNKNOWN.withArchiveFault("denied")), ahead);
-    thread.passMillis(1_000);
-    assertEquals(
-        List.of(Optional.of(FakePeers.N2), Optional.of(FakePeers.N3)), peers.drainRequests);
+    assertEquals(List.of("pause", "give up leadership", "resume", "allow leadership"), work.done);
   }
 
   @Test
@@ -159,10 +150,10 @@ final class DrainServiceTest {
     assertFalse(service.isDrained());
     assertEquals(List.of(), work.done);
 
+    leadership.replaced = new CompletableFuture<>();
     DrainControl.DrainResult forced = done(() -> service.drain(true));
     assertEquals(DrainControl.Verdict.DONE, forced.verdict());
     assertTrue(forced.detail().contains("still the leader"), forced.detail());
-    assertEquals(List.of(), peers.drainRequests, "never to a drained node");
   }
 
   @Test
@@ -175,15 +166,11 @@ final class DrainServiceTest {
   }
 
   @Test
-  void aDrainedNodeThatIsElectedTransfersLeadershipAgain() {
-    peers.handover = new LeadershipTransfer.Failed("n3 is behind");
+  void aLeaderThatIsNotReplacedInTimeIsDrainedWithAWarning() {
+    leadership.replaced = CompletableFuture.failedFuture(new TimeoutException());
     DrainControl.DrainResult drained = done(() -> service.drain(false));
-    assertTrue(drained.detail().contains("n3 is behind"), drained.detail());
-    thread.passMillis(1_000);
-    assertEquals(2, peers.drainRequests.size());
-    done(service::resume);
-    thread.passMillis(5_000);
-    assertEquals(2, peers.drainRequests.size(), "a serving node may lead");
+    assertEquals(DrainControl.Verdict.DONE, drained.verdict());
+    assertTrue(drained.detail().contains("until another voter can take over"), drained.detail());
   }
 
   @Test
