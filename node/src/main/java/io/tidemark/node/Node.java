@@ -32,7 +32,6 @@ import io.tidemark.node.operate.ClusterObservation.Health;
 import io.tidemark.node.operate.ClusterObservation.Overview;
 import io.tidemark.node.operate.ClusterStatusService;
 import io.tidemark.node.operate.DrainService;
-import io.tidemark.node.operate.LeaderZoneService;
 import io.tidemark.node.operate.StateReport;
 import io.tidemark.node.operate.encryption.EncryptionComponents;
 import io.tidemark.node.operate.encryption.MasterKeySource;
@@ -204,14 +203,6 @@ public final class Node implements NodeServices {
     drainService =
         new DrainService(
             config, begun.issuance(), started.leadershipService(), started.peers(), drainThread);
-    new LeaderZoneService(
-            config.name(),
-            config.zones(),
-            started,
-            started.peers(),
-            voter -> started.archive().canWrite(voter).join(),
-            nanos)
-        .start(drainThread);
     checks.start(drainThread, started, watch, () -> notReadyReason().isEmpty());
     try {
       started.requireOnlyCluster();

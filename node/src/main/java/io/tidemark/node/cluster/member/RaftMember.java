@@ -30,7 +30,6 @@ import io.tidemark.node.cluster.start.SecondClusterGuard;
 import io.tidemark.node.cluster.start.SkipAgreement;
 import io.tidemark.node.cluster.tls.PeerTransport;
 import io.tidemark.node.config.Limit;
-import io.tidemark.node.config.Zones;
 import io.tidemark.node.config.identity.DataDirectory;
 import io.tidemark.node.config.identity.Identity;
 import io.tidemark.node.config.identity.NodeFile;
@@ -168,7 +167,8 @@ public final class RaftMember implements LocalMember, AutoCloseable {
             setup.ports().random());
     this.leadershipService =
         watches.newLeadershipService(
-            new LeadershipPorts(watches.progress(), archiver, survey, leadership), Zones.NONE);
+            new LeadershipPorts(watches.progress(), archiver, survey, leadership),
+            setup.config().zones());
     LongSupplier nanos = setup.ports().nanoTicker();
     VoterClocks clocks =
         new VoterClocks(division.self(), survey::voterClocks, survey::heartbeatClocks, wall, nanos);
