@@ -31,7 +31,7 @@ final class AlertsPageTest {
 
       <!-- AlertsPageTest generates this page from docker/prometheus/alerts.yaml. -->
 
-      These are the alerts of [alerts.yaml](../../docker/prometheus/alerts.yaml), in alphabetical order. [Monitoring](monitoring.md) describes how to load them.
+      These are the alerts of [alerts.yaml](../../docker/prometheus/alerts.yaml), which has the condition of each. [Monitoring](monitoring.md#alerts) describes how to load them.
       In a notification, actual values replace placeholders such as NODE, N and DURATION.
       """;
 
@@ -70,30 +70,23 @@ final class AlertsPageTest {
   }
 
   private static String section(JsonNode rule) {
-    String summary = markdown(text(rule, "/annotations/summary"));
     return """
 
     ## %s
 
-    - **Severity:** %s
-    - **Meaning:** %s.
-    - **What to do:** %s
+    **%s:** %s.
 
-    It fires %s:
-
-    ```promql
-    %s
-    ```
+    **What to do:** %s
     """
         .formatted(
             text(rule, "/alert"),
-            text(rule, "/labels/severity"),
-            Character.toUpperCase(summary.charAt(0)) + summary.substring(1),
-            markdown(text(rule, "/annotations/action")),
-            rule.has("for")
-                ? "when this has held for " + text(rule, "/for")
-                : "as soon as this holds",
-            text(rule, "/expr").replaceAll(" (and|or|unless) (?!vector)", "\n$1 "));
+            capitalized(text(rule, "/labels/severity")),
+            capitalized(markdown(text(rule, "/annotations/summary"))),
+            markdown(text(rule, "/annotations/action")));
+  }
+
+  private static String capitalized(String text) {
+    return Character.toUpperCase(text.charAt(0)) + text.substring(1);
   }
 
   private static String text(JsonNode rule, String pointer) {
