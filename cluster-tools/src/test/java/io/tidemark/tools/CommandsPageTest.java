@@ -26,18 +26,11 @@ final class CommandsPageTest {
 
       <!-- CommandsPageTest generates this page from the help texts. -->
 
-      ```sh
-      tidemark --help
-      tidemark namespace put --help
-      ```
-
       Add `--help` to any command for its arguments, options and examples.
 
       An empty option or argument is a usage error, so that an unset variable in `--tenant "$CUSTOMER"` can't select another tenant.
       It is accepted only where it has a meaning, as in a reason, a search or an open date range. An empty `TIDEMARK_TENANT` counts as unset.
 
-      | command | summary |
-      | --- | --- |
       """;
 
   private static final Member.Start NEVER_STARTED =
@@ -48,7 +41,7 @@ final class CommandsPageTest {
   @Test
   void thePageListsEveryCommand() throws IOException {
     StringBuilder page = new StringBuilder(INTRODUCTION);
-    appendSubcommands(Tidemark.commandLine(NEVER_STARTED, Map.of()), page);
+    appendSubcommands(Tidemark.commandLine(NEVER_STARTED, Map.of()), "", page);
     if (Boolean.getBoolean("golden.write")) {
       Files.writeString(PAGE, page);
     }
@@ -56,14 +49,14 @@ final class CommandsPageTest {
         page.toString(), Files.readString(PAGE), "regenerate the page with -Dgolden.write=true");
   }
 
-  private static void appendSubcommands(CommandLine parent, StringBuilder page) {
+  private static void appendSubcommands(CommandLine parent, String indent, StringBuilder page) {
     // A command is listed once more for each of its aliases.
     for (CommandLine command : parent.getSubcommands().values().stream().distinct().toList()) {
       CommandSpec spec = command.getCommandSpec();
       if (!spec.usageMessage().hidden() && !spec.helpCommand()) {
         page.append(
-            "| `%s` | %s |\n".formatted(spec.qualifiedName(), summary(spec.usageMessage())));
-        appendSubcommands(command, page);
+            "%s- `%s`: %s\n".formatted(indent, spec.qualifiedName(), summary(spec.usageMessage())));
+        appendSubcommands(command, indent + "  ", page);
       }
     }
   }
@@ -72,6 +65,6 @@ final class CommandsPageTest {
   private static String summary(UsageMessageSpec usage) {
     String[] lines = usage.header().length > 0 ? usage.header() : usage.description();
     String text = String.join(" ", lines).replace("%n", " ").replace("%%", "%").strip();
-    return SENTENCE_END.split(text, 2)[0].replace("|", "\\|");
+    return SENTENCE_END.split(text, 2)[0];
   }
 }

@@ -42,18 +42,17 @@ final class RoutesPageTest extends SharedServer {
   }
 
   private static String section(String tag, JsonNode paths) {
-    StringBuilder section =
-        new StringBuilder("\n## " + tag + "\n\n| route | summary |\n| --- | --- |\n");
+    StringBuilder section = new StringBuilder("\n## " + tag + "\n\n");
     for (Map.Entry<String, JsonNode> path : paths.properties()) {
       for (Map.Entry<String, JsonNode> method : path.getValue().properties()) {
         JsonNode operation = method.getValue();
         if (operation.path("tags").path(0).asText().equals(tag)) {
           section.append(
-              "| `%s %s` | %s |\n"
+              "- `%s %s`: %s\n"
                   .formatted(
                       method.getKey().toUpperCase(Locale.ROOT),
                       path.getKey(),
-                      operation.path("summary").asText().replace("|", "\\|")));
+                      operation.path("summary").asText()));
         }
       }
     }
