@@ -1,5 +1,6 @@
 package io.tidemark.http;
 
+import static java.util.Objects.requireNonNull;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.tidemark.access.Grant;
@@ -11,58 +12,109 @@ import java.net.http.HttpRequest.BodyPublishers;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.EnumMap;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /**
- * Checks the roles that {@code docs/reference/permissions.md} lists for each route. Run it with
- * {@code -Dgolden.write=true} to regenerate the table.
+ * Checks the routes that {@code docs/reference/permissions.md} lists for each role, by sending
+ * every request with every role. Run it with {@code -Dgolden.write=true} to regenerate the page.
  */
 final class PermissionsPageTest extends SharedServer {
 
   private static final Path PAGE = Path.of("../docs/reference/permissions.md");
-  private static final boolean WRITE = Boolean.getBoolean("golden.write");
+  private static final String NO_KEY = "none";
+  private static final String INTRODUCTION =
+      """
+      # Permissions
 
+      <!-- PermissionsPageTest generates this page by sending each request with each role. -->
+
+      These are the [routes](routes.md) that each [role](../operations/security.md#keys) can use while access control is enforced.
+      A key that is limited to some namespaces can use them only for those namespaces. Requests for another tenant require `root`, but `cluster-auditor` reads the usage of all.
+      """;
+
+  /** Each role comes after those that it includes. */
   private static final List<Role> ROLES =
-      List.of(
-          Role.ISSUER,
-          Role.READER,
-          Role.ADMIN,
-          Role.AUDITOR,
-          Role.CLUSTER_AUDITOR,
-          Role.BACKUP,
-          Role.MONITOR,
-          Role.OPERATOR,
-          Role.ROOT);
+      Stream.of(Role.values())
+          .sorted(Comparator.comparingInt(role -> role.permissions().size()))
+          .toList();
 
   @Test
-  void theTableMatchesTheServer() throws Exception {
-    List<String> rows = new ArrayList<>();
-    rows.add("| call | no key | " + String.join(" | ", ROLES.stream().map(Role::word).toList()));
-    rows.add("| ---" + " | :-:".repeat(ROLES.size() + 1));
+  void thePageMatchesTheServer() throws Exception {
     for (Role role : ROLES) {
-      Grants grants = new Grants(List.of(new Grant(role)));
-      server.node.keys.create(role.word(), TenantId.DEFAULT, grants);
+      server.node.keys.create(role.word(), TenantId.DEFAULT, new Grants(List.of(new Grant(role))));
     }
-    for (String route : AccessTest.ROUTES) {
-      StringBuilder row = new StringBuilder("| `%s` | ".formatted(route.replace("{+", "{")));
-      row.append(mark(route, "none"));
-      for (Role role : ROLES) {
-        row.append(" | ").append(mark(route, role.word()));
-      }
-      rows.add(row.toString());
+    Set<String> open = allowedRoutes(NO_KEY);
+    Set<String> common = new HashSet<>(AccessTest.ROUTES);
+    Map<Role, Set<String>> allowed = new EnumMap<>(Role.class);
+    for (Role role : ROLES) {
+      Set<String> routes = allowedRoutes(role.word());
+      allowed.put(role, routes);
+      common.retainAll(routes);
     }
-    String table = String.join(" |\n", rows) + " |\n";
-    String page = Files.readString(PAGE);
-    String text = page.substring(0, page.indexOf("| call |"));
-    if (WRITE) {
-      Files.writeString(PAGE, text + table);
+    assertEquals(AccessTest.ROUTES, allowed.get(Role.ROOT), "the page would omit a route");
+
+    StringBuilder page = new StringBuilder(INTRODUCTION);
+    page.append("\n## Without a key\n\n").append(list(open, Set.of()));
+    page.append("\n## Every role\n\n").append(list(common, open));
+    ROLES.forEach(role -> page.append(section(role, allowed, common)));
+    if (Boolean.getBoolean("golden.write")) {
+      Files.writeString(PAGE, page);
     }
-    assertEquals(text + table, page, "if this is meant, write it with -Dgolden.write=true");
+    assertEquals(
+        page.toString(),
+        Files.readString(PAGE),
+        "if this is meant, write it with -Dgolden.write=true");
   }
 
-  /** Returns the table cell for whether a request with this key is allowed. */
-  private static String mark(String route, String key) throws Exception {
+  private static String section(Role role, Map<Role, Set<String>> allowed, Set<String> common) {
+    Set<String> inherited = new HashSet<>(common);
+    List<String> included = new ArrayList<>();
+    for (Role other : ROLES) {
+      if (other != role && role.permissions().containsAll(other.permissions())) {
+        inherited.addAll(requireNonNull(allowed.get(other)));
+        included.add("`" + other.word() + "`");
+      }
+    }
+    String lead =
+        included.isEmpty()
+            ? ""
+            : "This role includes %s. It adds:\n\n".formatted(String.join(", ", included));
+    return "\n## `%s`\n\n%s%s"
+        .formatted(role.word(), lead, list(requireNonNull(allowed.get(role)), inherited));
+  }
+
+  /** Lists routes by path, except for those that the page implies. These must be allowed too. */
+  private static String list(Set<String> routes, Set<String> implied) {
+    assertEquals(List.of(), implied.stream().filter(route -> !routes.contains(route)).toList());
+    return routes.stream()
+        .filter(route -> !implied.contains(route))
+        .map(route -> route.replace("{+", "{"))
+        .sorted(
+            Comparator.comparing((String route) -> route.substring(route.indexOf(' ')))
+                .thenComparing(Comparator.naturalOrder()))
+        .map(route -> "- `" + route + "`\n")
+        .collect(Collectors.joining());
+  }
+
+  private static Set<String> allowedRoutes(String key) throws Exception {
+    Set<String> routes = new HashSet<>();
+    for (String route : AccessTest.ROUTES) {
+      if (isAllowed(route, key)) {
+        routes.add(route);
+      }
+    }
+    return routes;
+  }
+
+  private static boolean isAllowed(String route, String key) throws Exception {
     String path =
         route
             .substring(route.indexOf(' ') + 1)
@@ -70,10 +122,10 @@ final class PermissionsPageTest extends SharedServer {
             .replaceAll("\\{[^}]*}", "x1");
     String method = route.substring(0, route.indexOf(' '));
     Reply reply =
-        key.equals("none")
+        key.equals(NO_KEY)
             ? server.send(method, path, BodyPublishers.noBody())
             : server.send(method, path, BodyPublishers.noBody(), "Authorization", "Bearer " + key);
     String code = reply.body().startsWith("{") ? reply.json().path("code").asText() : "";
-    return code.equals("credentials_required") || code.equals("not_allowed") ? "" : "x";
+    return !code.equals("credentials_required") && !code.equals("not_allowed");
   }
 }
