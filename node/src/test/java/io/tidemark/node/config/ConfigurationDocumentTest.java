@@ -2,11 +2,14 @@ package io.tidemark.node.config;
 
 import static java.util.Objects.requireNonNull;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -14,8 +17,8 @@ import org.junit.jupiter.api.Test;
 
 /**
  * Keeps the tables of {@code docs/reference/configuration.md} in step with the code. With {@code
- * -Dgolden.write=true}, it regenerates the flag, variable, default and range of each row. The last
- * column is prose, which starts as a new setting's help.
+ * -Dgolden.write=true}, it regenerates the variable, default and range of each row. The last column
+ * is prose, which starts as a new setting's help.
  */
 final class ConfigurationDocumentTest {
   private static final Path DOCUMENT = Path.of("..", "docs", "reference", "configuration.md");
@@ -34,13 +37,18 @@ final class ConfigurationDocumentTest {
   }
 
   @Test
-  void flagsVariablesDefaultsAndRangesMatchTheCode() throws IOException {
+  void variablesDefaultsAndRangesMatchTheCode() throws IOException {
     Map<String, String> generated = new HashMap<>();
-    Settings.all().forEach(setting -> generated.put(setting.path(), cells(setting)));
+    for (Setting<?> setting : Settings.all()) {
+      generated.put(
+          setting.path(),
+          "| `%s` | `%s` | %s |".formatted(setting, setting.variable(), defaultOf(setting)));
+    }
     for (Limit limit : Limit.values()) {
       Setting<?> key = Settings.of(limit);
-      String range = " %d to %d |".formatted(limit.min(), limit.max());
-      generated.put(key.toString(), cells(key) + range);
+      generated.put(
+          key.path(),
+          "| `%s` | %s | %d to %d |".formatted(key, defaultOf(key), limit.min(), limit.max()));
     }
     String page =
         ROW.matcher(withMissingRows(Files.readString(DOCUMENT)))
@@ -53,6 +61,26 @@ final class ConfigurationDocumentTest {
       Files.writeString(DOCUMENT, page);
     }
     assertEquals(page, Files.readString(DOCUMENT), "regenerate the page with -Dgolden.write=true");
+  }
+
+  @Test
+  void flagsAndTheVariablesOfLimitsFollowTheStatedPatterns() throws IOException {
+    String page = Files.readString(DOCUMENT);
+    Setting<?> limit = Settings.of(Limit.HOLD_MILLIS_MAX);
+    for (String example :
+        List.of(Settings.PEER_TLS_MODE.flag(), limit.flag() + "=30000", limit.variable())) {
+      assertTrue(page.contains("`" + example + "`"), example);
+    }
+    for (Setting<?> setting : Settings.all()) {
+      String path = setting.path();
+      if (setting.isLimit()) {
+        String name = path.substring("limits.".length());
+        assertEquals("--limit " + name, setting.flag());
+        assertEquals("TIDEMARK_LIMITS_" + name.toUpperCase(Locale.ROOT), setting.variable());
+      } else {
+        assertEquals("--" + path.replaceAll("[._]", "-"), setting.flag());
+      }
+    }
   }
 
   /** Inserts the row of each undocumented setting after that of the setting before it. */
@@ -69,14 +97,11 @@ final class ConfigurationDocumentTest {
     return page.toString();
   }
 
-  private static String cells(Setting<?> setting) {
+  private static String defaultOf(Setting<?> setting) {
     String text = setting.defaultText();
-    String literal = text.matches("-?\\d+") ? text : "`" + text + "`";
-    return "| `%s` | `%s` | `%s` | %s |"
-        .formatted(
-            setting,
-            setting.flag(),
-            setting.variable(),
-            text.isEmpty() ? setting.unsetMeaning() : literal);
+    if (text.isEmpty()) {
+      return setting.unsetMeaning();
+    }
+    return text.matches("-?\\d+") ? text : "`" + text + "`";
   }
 }
