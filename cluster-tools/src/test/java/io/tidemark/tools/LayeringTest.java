@@ -103,6 +103,7 @@ final class LayeringTest {
   private static final String STORE = "io.tidemark.store..";
   private static final String ISSUING = "io.tidemark.node.issue..";
   private static final String LEASES = "io.tidemark.node.issue.lease..";
+  private static final String CLOCK = "io.tidemark.node.support";
   private static final String SETTINGS = "io.tidemark.node.config";
   private static final String REQUESTS = "io.tidemark.node.service..";
   private static final String CLIENT = "io.tidemark.client..";
@@ -272,7 +273,7 @@ final class LayeringTest {
                       resideInAPackage("io.tidemark..")
                           .and(not(resideInAnyPackage(PURE)))
                           .and(not(resideInAnyPackage(PORTS)))
-                          .and(not(resideInAnyPackage(ISSUING, SETTINGS, REQUESTS)))));
+                          .and(not(resideInAnyPackage(ISSUING, CLOCK, SETTINGS, REQUESTS)))));
 
   @ArchTest
   static final ArchRule packagesFormNoCycles =
@@ -381,7 +382,7 @@ final class LayeringTest {
             PURE,
             PORTS,
             new String[] {
-              CLIENT, HTTP, REDIS, STORE, ISSUING, LEASES, SETTINGS, REQUESTS, RAFT, LMDB
+              CLIENT, HTTP, REDIS, STORE, ISSUING, LEASES, CLOCK, SETTINGS, REQUESTS, RAFT, LMDB
             })
         .flatMap(Stream::of)
         .forEach(

@@ -2,15 +2,15 @@ package io.tidemark.node;
 
 import io.micrometer.core.instrument.MeterRegistry;
 import io.tidemark.core.fault.FaultHandler;
+import io.tidemark.node.support.Ticker;
 import java.time.InstantSource;
-import java.util.function.LongSupplier;
 
 /**
  * What a node gets from its process.
  *
  * @param registry receives the node's metrics
  * @param faults halts the process
- * @param nanos elapsed time, including time that the machine was suspended
+ * @param ticker elapsed time, including time that the machine was suspended
  */
 record Environment(
-    MeterRegistry registry, FaultHandler faults, InstantSource wall, LongSupplier nanos) {}
+    MeterRegistry registry, FaultHandler faults, InstantSource wall, Ticker ticker) {}

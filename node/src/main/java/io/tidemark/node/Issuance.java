@@ -76,14 +76,14 @@ final class Issuance implements DrainService.Work {
     this.proposer = proposer;
     this.known = known;
     this.printing = printing;
-    this.leaderTracker = new LeaderTracker(log, limits, environment.nanos());
+    this.leaderTracker = new LeaderTracker(log, limits, environment.ticker());
     this.quorumRead = new QuorumRead(log, leaderTracker);
-    this.confirmation = new Confirmation(quorumRead::confirm, environment.nanos(), holdMillisMax);
+    this.confirmation = new Confirmation(quorumRead::confirm, environment.ticker(), holdMillisMax);
     this.periodClock =
-        new PeriodClock(known::replicatedMillis, environment.nanos(), environment.wall(), limits);
+        new PeriodClock(known::replicatedMillis, environment.ticker(), environment.wall(), limits);
     this.service = new IssuingService(limits, leaderTracker, log);
     this.meters = new IssuingMeters(environment.registry());
-    proposer.reportDurations(environment.nanos(), LatencyMeters.commits(environment.registry()));
+    proposer.reportDurations(environment.ticker(), LatencyMeters.commits(environment.registry()));
   }
 
   TrafficCounts traffic() {
@@ -136,7 +136,7 @@ final class Issuance implements DrainService.Work {
             shares,
             disk,
             confirmation,
-            environment.nanos(),
+            environment.ticker(),
             environment.wall(),
             printing,
             periodClock,

@@ -47,6 +47,7 @@ import io.tidemark.node.service.IssuedIds;
 import io.tidemark.node.service.request.Problem;
 import io.tidemark.node.service.request.ProblemException;
 import io.tidemark.node.service.request.Result;
+import io.tidemark.node.support.Ticker;
 import io.tidemark.node.support.schedule.Recurring;
 import java.security.SecureRandom;
 import java.time.InstantSource;
@@ -58,7 +59,6 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
-import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -105,7 +105,7 @@ public final class IssuerNode implements NodeServices {
       MeterRegistry registry,
       FaultHandler faults,
       InstantSource wall,
-      LongSupplier nanos) {
+      Ticker nanos) {
     // Commands that overtake the end of the lease are rejected, which is no fault.
     FaultHandler untilLeft =
         fault -> {
@@ -193,13 +193,13 @@ public final class IssuerNode implements NodeServices {
                 issuance.quorumRead(),
                 issuance.leaderTracker(),
                 issuance.confirmation(),
-                environment.nanos(),
+                environment.ticker(),
                 environment.wall()));
     IdGenerators generators =
         issuance.createGenerators(
             state.cluster(),
             state::namespace,
-            new TenantShares(IssuerNode::noHistory, environment.nanos(), Runnable::run),
+            new TenantShares(IssuerNode::noHistory, environment.ticker(), Runnable::run),
             () -> LocalIssuing.FOR_VOTERS);
     state.notifyOfChanges(new Invalidation(generators, access.authorizer()));
     access.authorizer().renew();
@@ -264,7 +264,7 @@ public final class IssuerNode implements NodeServices {
       Open now = open;
       boolean quiet = now == null || now.issuance().stop(millisMax);
       proposer.awaitQuiet(
-          environment.nanos().getAsLong() + millisMax * 1_000_000, environment.nanos());
+          environment.ticker().nanos() + millisMax * 1_000_000, environment.ticker());
       if (!forwarded.join()) {
         LOG.warn(
             "cutting off forwarded requests that did not finish within {} ms", forwardedMillisMax);
@@ -362,7 +362,7 @@ public final class IssuerNode implements NodeServices {
     if (now == null) {
       return progress;
     }
-    if (!now.issuance().confirmation().isLive(environment.nanos().getAsLong())) {
+    if (!now.issuance().confirmation().isLive(environment.ticker().nanos())) {
       return "no majority of the voters has confirmed its rules";
     }
     return now.issuance().hasWindow() ? "" : ClockWatch.WINDOWLESS;

@@ -52,6 +52,7 @@ import io.tidemark.node.service.IssuedIds;
 import io.tidemark.node.service.request.Problem;
 import io.tidemark.node.service.request.ProblemException;
 import io.tidemark.node.service.request.Result;
+import io.tidemark.node.support.Ticker;
 import io.tidemark.replica.disk.DivergenceMarker;
 import io.tidemark.replica.disk.ReplicaDirectory;
 import io.tidemark.store.LmdbStore;
@@ -65,7 +66,6 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
-import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -100,7 +100,7 @@ public final class Node implements NodeServices {
   private final MeterRegistry registry;
   private final FaultHandler faults;
   private final InstantSource wall;
-  private final LongSupplier nanos;
+  private final Ticker nanos;
   private final AppliedWatch applied = new AppliedWatch();
   private final LiveStores stores = new LiveStores(STORE_BYTES_MAX);
   private final HistorySampler sampler = new HistorySampler(applied, stores::historyTotals);
@@ -136,7 +136,7 @@ public final class Node implements NodeServices {
       MeterRegistry registry,
       FaultHandler faults,
       InstantSource wall,
-      LongSupplier nanos) {
+      Ticker nanos) {
     this.config = config;
     this.keySource = new MasterKeySource(config.masterKeys());
     this.registry = registry;

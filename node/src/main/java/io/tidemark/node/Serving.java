@@ -75,7 +75,7 @@ public final class Serving implements IdIssuing {
     this.registry = environment.registry();
     this.faults = environment.faults();
     this.wall = environment.wall();
-    this.nanos = environment.nanos();
+    this.nanos = environment.ticker();
     this.scheduler = scheduler;
     this.applied = applied;
     this.member = member;

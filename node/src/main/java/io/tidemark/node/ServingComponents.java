@@ -71,13 +71,13 @@ import io.tidemark.node.service.IdIssuing;
 import io.tidemark.node.service.IdIssuing.BlockingRunner;
 import io.tidemark.node.service.IssueRequest;
 import io.tidemark.node.service.IssuedIds;
+import io.tidemark.node.support.Ticker;
 import io.tidemark.node.support.outbound.OutboundTrust;
 import io.tidemark.replica.apply.Trial;
 import java.security.SecureRandom;
 import java.time.InstantSource;
 import java.util.Optional;
 import java.util.concurrent.ScheduledExecutorService;
-import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** Wires the components and services of a serving node. {@link Serving} starts and stops them. */
@@ -105,7 +105,7 @@ final class ServingComponents {
   private final ReplicatedLog log;
   private final EncryptionComponents encryption;
   private final InstantSource wall;
-  private final LongSupplier nanos;
+  private final Ticker nanos;
 
   ServingComponents(
       NodeConfig config,
@@ -121,7 +121,7 @@ final class ServingComponents {
     MeterRegistry registry = environment.registry();
     FaultHandler faults = environment.faults();
     this.wall = environment.wall();
-    this.nanos = environment.nanos();
+    this.nanos = environment.ticker();
     this.member = member;
     StateReader state = member;
     this.encryption = encryption;

@@ -110,7 +110,7 @@ public class IssuingBenchmark {
   /** The same with the check that the rule is confirmed, which reads the clock. */
   @Benchmark
   public RangePool.@Nullable Block sequenceTidemarkPoolAndClock() {
-    return confirmation.isLive(elapsed.getAsLong()) ? sequenceTidemarkPool() : null;
+    return confirmation.isLive(elapsed.nanos()) ? sequenceTidemarkPool() : null;
   }
 
   /** The baseline for random UUIDs. */

@@ -15,6 +15,7 @@ import io.tidemark.http.capacity.WaitingRequests.Claim;
 import io.tidemark.http.problem.ServerLimits;
 import io.tidemark.node.service.request.Problem;
 import io.tidemark.node.service.request.ProblemException;
+import io.tidemark.node.support.Ticker;
 import jakarta.inject.Singleton;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;

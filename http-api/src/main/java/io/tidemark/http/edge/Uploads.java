@@ -7,6 +7,7 @@ import io.tidemark.http.problem.HttpProblems;
 import io.tidemark.http.problem.ServerLimits;
 import io.tidemark.node.service.request.Problem;
 import io.tidemark.node.service.request.ProblemException;
+import io.tidemark.node.support.Ticker;
 import jakarta.annotation.PreDestroy;
 import jakarta.inject.Singleton;
 import java.io.IOException;

@@ -19,10 +19,10 @@ import io.netty.handler.timeout.IdleStateEvent;
 import io.netty.util.ReferenceCountUtil;
 import io.tidemark.http.capacity.ClientConnection;
 import io.tidemark.http.edge.ContinueResponse;
-import io.tidemark.http.edge.Ticker;
 import io.tidemark.http.problem.HttpProblems;
 import io.tidemark.node.service.request.Problem;
 import io.tidemark.node.service.request.ProblemException;
+import io.tidemark.node.support.Ticker;
 import java.util.ArrayDeque;
 import org.jspecify.annotations.Nullable;
 

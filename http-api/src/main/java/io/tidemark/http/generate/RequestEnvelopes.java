@@ -9,8 +9,8 @@ import io.tidemark.http.edge.AccessLog;
 import io.tidemark.http.edge.CorsPolicy;
 import io.tidemark.http.edge.RequestContexts;
 import io.tidemark.http.edge.RequestIds;
-import io.tidemark.http.edge.Ticker;
 import io.tidemark.node.service.request.Problem;
+import io.tidemark.node.support.Ticker;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 

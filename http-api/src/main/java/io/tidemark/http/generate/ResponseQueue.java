@@ -4,8 +4,8 @@ import io.netty.channel.ChannelFutureListener;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.handler.codec.http.FullHttpResponse;
 import io.tidemark.http.edge.AccessLog;
-import io.tidemark.http.edge.Ticker;
 import io.tidemark.node.service.IssueRequest;
+import io.tidemark.node.support.Ticker;
 import java.util.ArrayDeque;
 import org.jspecify.annotations.Nullable;
 

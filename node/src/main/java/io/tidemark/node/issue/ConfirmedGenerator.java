@@ -32,7 +32,7 @@ final class ConfirmedGenerator implements IdGenerator {
 
   @Override
   public @Nullable Result<IdText> tryIssue(int count, IdText text) {
-    return context.confirmation().isLive(context.nanos().getAsLong()) && !dropped
+    return context.confirmation().isLive(context.ticker().nanos()) && !dropped
         ? generator.tryIssue(count, text)
         : null;
   }

@@ -178,7 +178,7 @@ public final class DatedNumbers {
                       PeriodAdvice.afterEnd(namespace, endMillis, false, now))));
     }
     Command command = placement.reservation(namespace, count, context.applied()::featureLevel);
-    long begun = context.nanos().getAsLong();
+    long begun = context.ticker().nanos();
     LeaderTracker leaderTracker = context.leaderTracker();
     Proposal proposal =
         leaderTracker.await(
@@ -189,7 +189,7 @@ public final class DatedNumbers {
     }
     if (proposal instanceof Proposal.Decided(_, LineOutcome.RangeReserved reserved, _)) {
       context.metrics().issued(Kind.SEQUENCE, count);
-      context.metrics().committed(context.nanos().getAsLong() - begun);
+      context.metrics().committed(context.ticker().nanos() - begun);
       SequencePrinting printing = context.printing();
       return Result.of(
           printing.ids(

@@ -75,14 +75,14 @@ final class IdempotentRequest {
 
   /** Starts the request. In the common case no thread waits, and the first proposal settles it. */
   CompletableFuture<Result<IssuedIds>> start(BlockingRunner blocking) {
-    long begun = context.nanos().getAsLong();
+    long begun = context.ticker().nanos();
     Optional<Propose> ready = prepareWithoutBlocking();
     CompletableFuture<Result<IssuedIds>> issued =
         ready.isPresent() ? proposeAsync(ready.get()) : blocking.run(this::run);
     return issued.whenComplete(
         (result, _) -> {
           if (result instanceof Result.Success<IssuedIds>(IssuedIds ids) && !ids.replayed()) {
-            context.metrics().committed(context.nanos().getAsLong() - begun);
+            context.metrics().committed(context.ticker().nanos() - begun);
           }
         });
   }

@@ -2,9 +2,9 @@ package io.tidemark.node.log;
 
 import io.tidemark.node.config.Limit;
 import io.tidemark.node.config.NodeLimits;
+import io.tidemark.node.support.Ticker;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import java.util.function.LongSupplier;
 
 /**
  * Decides whether a request should wait for a leader. It should during an election, but once no
@@ -18,30 +18,30 @@ public final class LeaderTracker {
 
   private final ReplicatedLog log;
   private final NodeLimits limits;
-  private final LongSupplier nanos;
+  private final Ticker ticker;
 
   /** Tracks the leader of a log with a monotonic clock. */
-  public LeaderTracker(ReplicatedLog log, NodeLimits limits, LongSupplier nanos) {
+  public LeaderTracker(ReplicatedLog log, NodeLimits limits, Ticker ticker) {
     this.log = log;
     this.limits = limits;
-    this.nanos = nanos;
+    this.ticker = ticker;
   }
 
   /** Returns whether no leader has been known for too long. */
   public boolean isLost() {
     long since = log.leaderlessSinceNanos();
     return since != Long.MAX_VALUE
-        && nanos.getAsLong() - since >= limits.get(Limit.LEADERLESS_MILLIS_MAX) * NANOS_PER_MILLI;
+        && ticker.nanos() - since >= limits.get(Limit.LEADERLESS_MILLIS_MAX) * NANOS_PER_MILLI;
   }
 
   /** Returns the deadline of an ID request or read that starts now. */
   public long deadlineNanos() {
-    return nanos.getAsLong() + limits.get(Limit.REQUEST_MILLIS_MAX) * NANOS_PER_MILLI;
+    return ticker.nanos() + limits.get(Limit.REQUEST_MILLIS_MAX) * NANOS_PER_MILLI;
   }
 
   /** Returns the deadline of a change that starts now. */
   public long changeDeadlineNanos() {
-    return nanos.getAsLong() + limits.get(Limit.CHANGE_MILLIS_MAX) * NANOS_PER_MILLI;
+    return ticker.nanos() + limits.get(Limit.CHANGE_MILLIS_MAX) * NANOS_PER_MILLI;
   }
 
   /**
@@ -63,6 +63,6 @@ public final class LeaderTracker {
 
   /** Returns the milliseconds until a deadline; 0 or less once it has passed. */
   public long millisUntil(long deadlineNanos) {
-    return (deadlineNanos - nanos.getAsLong()) / NANOS_PER_MILLI;
+    return (deadlineNanos - ticker.nanos()) / NANOS_PER_MILLI;
   }
 }

@@ -1,16 +1,16 @@
 package io.tidemark.node.log;
 
+import io.tidemark.node.support.Ticker;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.LongSupplier;
 
 /** A monotonic clock that moves only when the test advances it. */
-public final class TestingTicker implements LongSupplier {
+public final class TestingTicker implements Ticker {
 
   // Starts close to overflow, because a monotonic clock may have any origin.
   private final AtomicLong nanos = new AtomicLong(Long.MAX_VALUE - 10_000_000_000L);
 
   @Override
-  public long getAsLong() {
+  public long nanos() {
     return nanos.get();
   }
 

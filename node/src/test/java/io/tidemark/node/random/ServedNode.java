@@ -71,6 +71,7 @@ import io.tidemark.node.service.IssueRequest;
 import io.tidemark.node.service.IssuedIds;
 import io.tidemark.node.service.request.Problem;
 import io.tidemark.node.service.request.Result;
+import io.tidemark.node.support.Ticker;
 import io.tidemark.node.support.schedule.TestingScheduler;
 import io.tidemark.replica.apply.Trial;
 import java.security.NoSuchAlgorithmException;
@@ -79,7 +80,6 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -122,7 +122,7 @@ final class ServedNode {
    * @param level the highest feature level that it announces
    */
   ServedNode(NodeName name, int process, int level, EncodedLog log, StepClock clock, Machine on) {
-    LongSupplier nanos = clock::nanos;
+    Ticker nanos = clock::nanos;
     RandomBits bits = new SplitMixBits(process);
     SecureRandom random = seeded(process);
     FakePeers peers = new FakePeers();

@@ -1,12 +1,12 @@
 package io.tidemark.node.cluster.process;
 
+import io.tidemark.node.support.Ticker;
 import java.lang.foreign.FunctionDescriptor;
 import java.lang.foreign.Linker;
 import java.lang.foreign.MemorySegment;
 import java.lang.foreign.ValueLayout;
 import java.lang.invoke.MethodHandle;
 import java.util.Locale;
-import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * with {@code CLOCK_BOOTTIME} on Linux, and on macOS with {@code CLOCK_MONOTONIC}, which includes
  * sleep there. Thread-safe.
  */
-public final class ElapsedTime implements LongSupplier {
+public final class ElapsedTime implements Ticker {
 
   private static final int LINUX_CLOCK_BOOTTIME = 7;
   private static final int MACOS_CLOCK_MONOTONIC = 6;
@@ -52,7 +52,7 @@ public final class ElapsedTime implements LongSupplier {
 
   private static ElapsedTime of(int clock) {
     ElapsedTime time = new ElapsedTime(clock);
-    time.getAsLong();
+    time.nanos();
     return time;
   }
 
@@ -70,7 +70,7 @@ public final class ElapsedTime implements LongSupplier {
 
   /** Returns the nanoseconds since an arbitrary time before this process started. */
   @Override
-  public long getAsLong() {
+  public long nanos() {
     if (CLOCK_GETTIME == null) {
       throw new UnsupportedOperationException("the C library has no clocks");
     }

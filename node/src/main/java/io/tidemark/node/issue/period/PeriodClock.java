@@ -2,6 +2,7 @@ package io.tidemark.node.issue.period;
 
 import io.tidemark.node.config.Limit;
 import io.tidemark.node.config.NodeLimits;
+import io.tidemark.node.support.Ticker;
 import java.time.InstantSource;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
@@ -32,7 +33,7 @@ public final class PeriodClock {
   private static final long POLL_NANOS = 200_000_000;
 
   private final LongSupplier replicatedMillis;
-  private final LongSupplier nanos;
+  private final Ticker ticker;
   private final InstantSource wall;
   private final long intervalMillis;
   private final AtomicLong latest = new AtomicLong();
@@ -94,12 +95,12 @@ public final class PeriodClock {
    * @param replicatedMillis replicated time as this node has applied it; 0 if unknown
    */
   public PeriodClock(
-      LongSupplier replicatedMillis, LongSupplier nanos, InstantSource wall, NodeLimits limits) {
+      LongSupplier replicatedMillis, Ticker ticker, InstantSource wall, NodeLimits limits) {
     this.replicatedMillis = replicatedMillis;
-    this.nanos = nanos;
+    this.ticker = ticker;
     this.wall = wall;
     this.intervalMillis = limits.get(Limit.CLOCK_REPORT_MILLIS);
-    long now = nanos.getAsLong();
+    long now = ticker.nanos();
     this.observed = new Observed(0, 0, 0, now, now, now - POLL_NANOS);
   }
 
@@ -108,7 +109,7 @@ public final class PeriodClock {
    * it follow log order. Falls back to {@link #millis} while replicated time is unknown.
    */
   public long replicatedMillis() {
-    long seen = seen(nanos.getAsLong()).millis();
+    long seen = seen(ticker.nanos()).millis();
     return seen > 0 ? seen : millis();
   }
 
@@ -119,14 +120,14 @@ public final class PeriodClock {
 
   /** Returns the time that a majority's clocks reached at most about a second ago; 0 if unknown. */
   public long majorityMillis() {
-    long now = nanos.getAsLong();
+    long now = ticker.nanos();
     Observed seen = seen(now);
     return seen.millis() == 0 ? 0 : seen.majorityMillis(now);
   }
 
   /** Returns the current time in Unix milliseconds. */
   public long millis() {
-    long now = nanos.getAsLong();
+    long now = ticker.nanos();
     Observed seen = seen(now);
     long millis = wall.millis();
     if (seen.millis() > 0) {
@@ -164,7 +165,7 @@ public final class PeriodClock {
 
   /** Records that a window was granted that was requested {@linkplain #isInDoubt in doubt}. */
   public void grantedInDoubt() {
-    long now = nanos.getAsLong();
+    long now = ticker.nanos();
     synchronized (latest) {
       wallLead.replied(wall.millis() - stampMillis(now), observed.millis(), now);
     }
@@ -172,7 +173,7 @@ public final class PeriodClock {
 
   /** Ends any doubt, because the cluster has refused to follow a jump of the clocks. */
   public void timeHeld() {
-    wallLead.confirm(wall.millis() - stampMillis(nanos.getAsLong()));
+    wallLead.confirm(wall.millis() - stampMillis(ticker.nanos()));
   }
 
   private Observed seen(long nowNanos) {
@@ -189,7 +190,7 @@ public final class PeriodClock {
 
   /** Records the replicated time that a response reported. */
   public void observe(long millis) {
-    long now = nanos.getAsLong();
+    long now = ticker.nanos();
     synchronized (latest) {
       observed = observed.next(millis, now, intervalMillis);
       wallLead.update(wall.millis() - stampMillis(now));

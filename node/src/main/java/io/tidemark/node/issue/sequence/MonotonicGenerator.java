@@ -114,7 +114,7 @@ public final class MonotonicGenerator implements IdGenerator {
     if (dropped || isUsedUp()) {
       return null;
     }
-    AsyncRequest request = new AsyncRequest(count, context.nanos().getAsLong());
+    AsyncRequest request = new AsyncRequest(count, context.ticker().nanos());
     requests.add(request);
     if (!replenishment.recheckIfInFlight()) {
       reserveFor(request);
@@ -203,7 +203,7 @@ public final class MonotonicGenerator implements IdGenerator {
       joined.ids.complete(null);
     } else if (joined.ids.complete(text -> dealt.print(printer, text))) {
       context.metrics().issued(Kind.SEQUENCE, dealt.count());
-      context.metrics().waited(Kind.SEQUENCE, context.nanos().getAsLong() - joined.begunNanos);
+      context.metrics().waited(Kind.SEQUENCE, context.ticker().nanos() - joined.begunNanos);
     }
   }
 

@@ -72,8 +72,7 @@ public final class RangeGenerator implements IdGenerator {
             .printing()
             .of(namespace.tenant(), namespace.name(), rule)
             .datedBy(context.periodClock()::millis, calendar, rule);
-    this.demand =
-        new Demand(context.nanos().getAsLong(), context.limits().get(Limit.DEMAND_MILLIS));
+    this.demand = new Demand(context.ticker().nanos(), context.limits().get(Limit.DEMAND_MILLIS));
     this.sizing = new RangeSizing(this.rule, demand);
     this.replenishment = new Replenishment(Kind.SEQUENCE, context, this::reserve);
     this.lines =
@@ -113,7 +112,7 @@ public final class RangeGenerator implements IdGenerator {
   private record Taken(OpenLine line, List<RangePool.Block> blocks, int count, long nanos) {}
 
   private @Nullable Taken take(int count) {
-    long now = context.nanos().getAsLong();
+    long now = context.ticker().nanos();
     if (!context.confirmation().isLive(now)) {
       return null;
     }
@@ -216,7 +215,7 @@ public final class RangeGenerator implements IdGenerator {
       return CompletableFuture.completedFuture(
           new ReservationResult.Denied(ReservationResult.dropped()));
     }
-    long now = context.nanos().getAsLong();
+    long now = context.ticker().nanos();
     OpenLine line = lines.current();
     WaitingRequests.Balance balance = waiting.against(line.pool()::remaining);
     OpenLine next = balance.missing() == 0 ? lines.soon() : null;

@@ -1,9 +1,9 @@
 package io.tidemark.node.issue.support;
 
 import io.tidemark.node.service.request.Problem;
+import io.tidemark.node.support.Ticker;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.LongFunction;
-import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,7 +26,7 @@ public final class Confirmation {
   private static final long NANOS_PER_MILLI = 1_000_000;
 
   private final LongFunction<@Nullable Problem> reads;
-  private final LongSupplier nanos;
+  private final Ticker ticker;
   private final long holdNanos;
   private final AtomicBoolean renewing = new AtomicBoolean();
   private volatile long untilNanos;
@@ -36,14 +36,13 @@ public final class Confirmation {
    *
    * @param reads performs a blocking linearizable read with a deadline on the monotonic clock;
    *     returns null, or why it failed
-   * @param nanos monotonic clock
    */
   public Confirmation(
-      LongFunction<@Nullable Problem> reads, LongSupplier nanos, long holdMillisMax) {
+      LongFunction<@Nullable Problem> reads, Ticker ticker, long holdMillisMax) {
     this.reads = reads;
-    this.nanos = nanos;
+    this.ticker = ticker;
     this.holdNanos = holdMillisMax * NANOS_PER_MILLI;
-    this.untilNanos = nanos.getAsLong();
+    this.untilNanos = ticker.nanos();
   }
 
   /** Returns whether the applied state is confirmed. */
@@ -60,7 +59,7 @@ public final class Confirmation {
 
   /** Returns how long the confirmation still lasts, or 0 if it has expired. */
   public double remainingSeconds() {
-    return Math.max(0, untilNanos - nanos.getAsLong()) / 1e9;
+    return Math.max(0, untilNanos - ticker.nanos()) / 1e9;
   }
 
   /**
@@ -69,7 +68,7 @@ public final class Confirmation {
    * @return null on success, or why it could not be confirmed
    */
   public @Nullable Problem await(long deadlineNanos) {
-    return isLive(nanos.getAsLong()) ? null : renew(deadlineNanos);
+    return isLive(ticker.nanos()) ? null : renew(deadlineNanos);
   }
 
   /**
@@ -79,7 +78,7 @@ public final class Confirmation {
    * @param deadlineNanos when to give up; a later call may retry
    */
   public void keep(long deadlineNanos) {
-    boolean due = nanos.getAsLong() - untilNanos >= -holdNanos / 5 * 4;
+    boolean due = ticker.nanos() - untilNanos >= -holdNanos / 5 * 4;
     if (due && renewing.compareAndSet(false, true)) {
       var _ =
           Thread.ofVirtual()
@@ -96,7 +95,7 @@ public final class Confirmation {
   }
 
   private @Nullable Problem renew(long deadlineNanos) {
-    long startedNanos = nanos.getAsLong();
+    long startedNanos = ticker.nanos();
     Problem problem = reads.apply(deadlineNanos);
     if (problem == null) {
       confirmed(startedNanos + holdNanos);

@@ -10,8 +10,8 @@ import io.tidemark.node.log.DiskGuard;
 import io.tidemark.node.log.LeaderTracker;
 import io.tidemark.node.log.Proposer;
 import io.tidemark.node.log.TenantShares;
+import io.tidemark.node.support.Ticker;
 import java.time.InstantSource;
-import java.util.function.LongSupplier;
 
 /**
  * The dependencies that all generators of one registered process share.
@@ -22,7 +22,6 @@ import java.util.function.LongSupplier;
  * @param shares each tenant's share of the replicated state's rows
  * @param disk whether there is disk space for more history
  * @param confirmation how long this node may rely on its applied state
- * @param nanos monotonic clock
  * @param printing formats the values of sequences
  * @param periodClock decides which period's IDs may be printed
  * @param quick random bits that need not be unguessable
@@ -40,7 +39,7 @@ public record IssuingContext(
     TenantShares shares,
     DiskGuard disk,
     Confirmation confirmation,
-    LongSupplier nanos,
+    Ticker ticker,
     InstantSource wall,
     SequencePrinting printing,
     PeriodClock periodClock,
@@ -53,6 +52,6 @@ public record IssuingContext(
 
   /** Returns when a holding that is requested now expires. */
   public long expiryNanos() {
-    return nanos.getAsLong() + limits.get(Limit.HOLD_MILLIS_MAX) * NANOS_PER_MILLI;
+    return ticker.nanos() + limits.get(Limit.HOLD_MILLIS_MAX) * NANOS_PER_MILLI;
   }
 }

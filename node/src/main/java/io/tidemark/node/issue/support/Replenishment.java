@@ -78,14 +78,14 @@ public final class Replenishment {
     this.context = context;
     this.reservation = reservation;
     this.afterwards = afterwards;
-    this.notBeforeNanos = context.nanos().getAsLong();
+    this.notBeforeNanos = context.ticker().nanos();
   }
 
   /**
    * Starts a reservation unless one is in flight or has just failed. Doesn't wait for the result.
    */
   public void trigger() {
-    long begun = context.nanos().getAsLong();
+    long begun = context.ticker().nanos();
     if (recheckIfInFlight() || begun - notBeforeNanos < 0) {
       return; // Checked without the lock, because every request gets here while the holding is low.
     }
@@ -142,7 +142,7 @@ public final class Replenishment {
 
   /** Returns whether {@link #trigger} would start a reservation, or one is in flight. */
   boolean mayTrigger() {
-    return inFlight || context.nanos().getAsLong() - notBeforeNanos >= 0;
+    return inFlight || context.ticker().nanos() - notBeforeNanos >= 0;
   }
 
   /** Cancels retries and wakes all waiting requests, because the holding was dropped. */
@@ -164,13 +164,13 @@ public final class Replenishment {
    * @param attempt returns null while not enough is held
    */
   public <T> Result<T> await(Supplier<@Nullable Result<T>> attempt, long deadlineNanos) {
-    long begun = context.nanos().getAsLong();
+    long begun = context.ticker().nanos();
     boolean waited = false;
     while (true) {
       Result<T> result = attempt.get();
       if (result != null) {
         if (waited) {
-          context.metrics().waited(kind, context.nanos().getAsLong() - begun);
+          context.metrics().waited(kind, context.ticker().nanos() - begun);
         }
         return result;
       }
@@ -186,7 +186,7 @@ public final class Replenishment {
 
   /** Records the result of a reservation; null means that none was needed. */
   private void conclude(@Nullable ReservationResult supply, long begun) {
-    long now = context.nanos().getAsLong();
+    long now = context.ticker().nanos();
     if (supply != null) {
       context.metrics().replenished(kind, now - begun, supply instanceof ReservationResult.Held);
     }
@@ -239,7 +239,7 @@ public final class Replenishment {
   private @Nullable Problem reasonToGiveUp(long deadlineNanos) {
     lock.lock();
     try {
-      boolean cached = context.nanos().getAsLong() - notBeforeNanos < 0;
+      boolean cached = context.ticker().nanos() - notBeforeNanos < 0;
       if (refusal != null && cached) {
         return refusal;
       }
@@ -249,7 +249,7 @@ public final class Replenishment {
             "this node has used up what it held, and sees no leader to reserve more; it needs a"
                 + " majority of the members");
       }
-      if (deadlineNanos - context.nanos().getAsLong() <= 0) {
+      if (deadlineNanos - context.ticker().nanos() <= 0) {
         return failure != null
             ? failure
             : Problem.unavailable(
@@ -271,7 +271,7 @@ public final class Replenishment {
   private void pause(long deadlineNanos) {
     lock.lock();
     try {
-      long now = context.nanos().getAsLong();
+      long now = context.ticker().nanos();
       long sleep = inFlight ? SLEEP_NANOS_MAX : Math.min(SLEEP_NANOS_MAX, notBeforeNanos - now);
       if (sleep > 0) {
         returned.await(Math.clamp(deadlineNanos - now, 0, sleep), TimeUnit.NANOSECONDS);

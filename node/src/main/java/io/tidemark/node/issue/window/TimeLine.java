@@ -127,7 +127,7 @@ public final class TimeLine extends WindowLine {
      *     if none ever will be
      */
     long take(int count, long endMillis) {
-      long nowNanos = context().nanos().getAsLong();
+      long nowNanos = context().ticker().nanos();
       long nowMillis = clockMillis(nowNanos);
       WindowHolding held = lastGranted(nowMillis, nowNanos);
       boolean confirmed = context().confirmation().isLive(nowNanos);

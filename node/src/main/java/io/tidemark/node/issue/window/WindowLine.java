@@ -92,7 +92,7 @@ public abstract class WindowLine {
   }
 
   private long clockMillis() {
-    return clockMillis(context.nanos().getAsLong());
+    return clockMillis(context.ticker().nanos());
   }
 
   final boolean isClockInDoubt() {
@@ -127,7 +127,7 @@ public abstract class WindowLine {
    * leader is lost first. Call it periodically, from one thread at a time. Never blocks.
    */
   public final void keepReady() {
-    long nowNanos = context.nanos().getAsLong();
+    long nowNanos = context.ticker().nanos();
     if (used) {
       used = false;
       kept = true;
@@ -151,7 +151,7 @@ public abstract class WindowLine {
   final boolean isLive() {
     WindowHolding held = holding;
     return held != null
-        && !held.isExpired(context.nanos().getAsLong())
+        && !held.isExpired(context.ticker().nanos())
         && held.window().endMillis() > clockMillis();
   }
 
@@ -178,7 +178,7 @@ public abstract class WindowLine {
     }
     WindowHolding held = holding;
     boolean enough =
-        held != null && held != usedUp && !isLow(held, clockMillis(), context.nanos().getAsLong());
+        held != null && held != usedUp && !isLow(held, clockMillis(), context.ticker().nanos());
     return enough && !isClockInDoubt() ? null : next();
   }
 
@@ -210,7 +210,7 @@ public abstract class WindowLine {
    * speed of real time, so that issuing continues and the clock still catches up.
    */
   private long catchUpEndMillis(WindowHolding held) {
-    long ageMillis = ageMillis(held, context.nanos().getAsLong());
+    long ageMillis = ageMillis(held, context.ticker().nanos());
     return Math.min(
         held.window().endMillis() + ageMillis / 2, latestMillis() + CATCH_UP_AHEAD_MILLIS_MAX);
   }
@@ -228,7 +228,7 @@ public abstract class WindowLine {
     if (held != null && held == usedUp) {
       end = Math.max(end, catchUpEndMillis(held));
     }
-    if (held == null || endsSoon(held, context.nanos().getAsLong()) || isClockInDoubt()) {
+    if (held == null || endsSoon(held, context.ticker().nanos()) || isClockInDoubt()) {
       // While replicated time stands still, renew the holding with the minimum extension.
       end = Math.max(end, knownEndMillis + EXTENSION_MILLIS_MIN);
     }

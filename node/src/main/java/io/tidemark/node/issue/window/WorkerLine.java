@@ -74,7 +74,7 @@ public final class WorkerLine extends WindowLine {
 
   /** Takes a block of stamps for a layout of the class; null if that is not possible now. */
   @Nullable Block take(SnowflakeLayout layout, int count) {
-    long nowNanos = context().nanos().getAsLong();
+    long nowNanos = context().ticker().nanos();
     long nowMillis = clockMillis(nowNanos);
     WindowHolding held = held(nowMillis, nowNanos);
     StampCounter[] all = counters;
