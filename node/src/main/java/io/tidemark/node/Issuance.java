@@ -83,7 +83,7 @@ final class Issuance implements DrainService.Work {
         new PeriodClock(known::replicatedMillis, environment.ticker(), environment.wall(), limits);
     this.service = new IssuingService(limits, leaderTracker, log);
     this.meters = new IssuingMeters(environment.registry());
-    proposer.reportDurations(environment.ticker(), LatencyMeters.commits(environment.registry()));
+    proposer.reportDurations(LatencyMeters.commits(environment.registry()));
   }
 
   TrafficCounts traffic() {

@@ -126,6 +126,7 @@ public final class IssuerNode implements NodeServices {
             log,
             config.name(),
             wall,
+            nanos,
             config.limits(),
             untilLeft,
             new SecureRandom().nextLong() >>> 2,
@@ -263,8 +264,7 @@ public final class IssuerNode implements NodeServices {
     try {
       Open now = open;
       boolean quiet = now == null || now.issuance().stop(millisMax);
-      proposer.awaitQuiet(
-          environment.ticker().nanos() + millisMax * 1_000_000, environment.ticker());
+      proposer.awaitQuiet(millisMax);
       if (!forwarded.join()) {
         LOG.warn(
             "cutting off forwarded requests that did not finish within {} ms", forwardedMillisMax);

@@ -211,7 +211,7 @@ public final class Serving implements IdIssuing {
     boolean quiet = parts.issuance.stop(millisMax);
     if (parts.issuance.isOpen()) {
       parts.compensations.awaitIdle(deadline);
-      parts.proposer.awaitQuiet(nanos.getAsLong() + millisMax * 1_000_000, nanos);
+      parts.proposer.awaitQuiet(millisMax);
     }
     parts.proposer.close();
     parts.scans.awaitIdle();

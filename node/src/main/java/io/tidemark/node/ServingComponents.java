@@ -137,6 +137,7 @@ final class ServingComponents {
                     new ClockCarryingLog(log, clocks, nanos), member::appliedIndex, limits, nanos)),
             name,
             wall,
+            nanos,
             limits,
             faults,
             random.nextLong() >>> 2,

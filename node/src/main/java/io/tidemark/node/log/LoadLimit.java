@@ -57,9 +57,6 @@ final class LoadLimit {
    * @param load the highest among its tenants when it was sent
    */
   void committed(long cost, long load, long millis) {
-    if (millis < 0) {
-      return; // The clock stepped back.
-    }
     roundTripMillis = Math.min(roundTripMillis, millis);
     // One entry is applied while the next is replicated. It may also wait for the previous put.
     long targetMillis = Math.max(TARGET_MILLIS_MIN, (archived ? 4 : 2) * roundTripMillis);

@@ -18,14 +18,15 @@ import io.tidemark.node.config.Limit;
 import io.tidemark.node.config.NodeLimits;
 import io.tidemark.node.log.Submission.Committed;
 import io.tidemark.node.service.request.RequestContext;
+import io.tidemark.node.support.Ticker;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongConsumer;
-import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -62,6 +63,7 @@ public final class Proposer {
   private final LogWriter log;
   private final NodeName self;
   private final InstantSource wall;
+  private final Ticker ticker;
   private final NodeLimits limits;
   private final FaultHandler faults;
   private final AtomicLong nonces;
@@ -84,9 +86,7 @@ public final class Proposer {
   private boolean closed;
   private volatile IncarnationNumber incarnation = IncarnationNumber.NONE;
   private volatile long lastDecidedMillis;
-  private volatile @Nullable Timing timing;
-
-  private record Timing(LongSupplier nanos, LongConsumer durations) {}
+  private volatile @Nullable LongConsumer durations;
 
   /**
    * A command that has been proposed.
@@ -99,12 +99,14 @@ public final class Proposer {
   /**
    * Creates a proposer for a process that is not registered yet.
    *
+   * @param wall read only for the envelopes; it may step, so it measures no duration
    * @param firstNonce a random number; later nonces count up from it
    */
   public Proposer(
       LogWriter log,
       NodeName self,
       InstantSource wall,
+      Ticker ticker,
       NodeLimits limits,
       FaultHandler faults,
       long firstNonce,
@@ -112,6 +114,7 @@ public final class Proposer {
     this.log = log;
     this.self = self;
     this.wall = wall;
+    this.ticker = ticker;
     this.limits = limits;
     this.faults = faults;
     this.timer = timer;
@@ -119,8 +122,8 @@ public final class Proposer {
   }
 
   /** Reports how many nanoseconds each further proposal takes, whatever its result. */
-  public void reportDurations(LongSupplier nanos, LongConsumer durations) {
-    timing = new Timing(nanos, durations);
+  public void reportDurations(LongConsumer durations) {
+    this.durations = durations;
   }
 
   /** Sets whether the cluster has several tenants. A sole tenant is never held back. */
@@ -180,9 +183,9 @@ public final class Proposer {
   /** Proposes a command, for a request that waits with {@link LeaderTracker#await}. */
   public Attempt attempt(Command command, long nonce, RequestContext context) {
     Pending pending = new Pending(command, nonce, context);
-    if (timing instanceof Timing(LongSupplier nanos, LongConsumer durations)) {
-      long begun = nanos.getAsLong();
-      var _ = pending.result.thenRun(() -> durations.accept(nanos.getAsLong() - begun));
+    LongConsumer report = durations;
+    if (report != null) {
+      var _ = pending.result.thenRun(() -> report.accept(ticker.nanos() - pending.queuedNanos));
     }
     if (queue(pending)) {
       flush();
@@ -225,15 +228,12 @@ public final class Proposer {
     return shared ? queue.sizeOf(tenant) < QUEUED_PER_FREE * free : free > 0;
   }
 
-  /**
-   * Waits until nothing is queued or in flight.
-   *
-   * @param deadlineNanos when to stop waiting, on the given clock
-   */
-  public void awaitQuiet(long deadlineNanos, LongSupplier nanos) throws InterruptedException {
+  /** Waits until nothing is queued or in flight, or the time is up. */
+  public void awaitQuiet(long millisMax) throws InterruptedException {
+    long begunNanos = ticker.nanos();
     synchronized (lock) {
       while (pace.entriesInFlight() > 0 || queue.size() > 0) {
-        long leftMillis = (deadlineNanos - nanos.getAsLong()) / 1_000_000;
+        long leftMillis = millisMax - millisSince(begunNanos);
         if (leftMillis <= 0) {
           return;
         }
@@ -368,13 +368,14 @@ public final class Proposer {
   private void submit(List<Pending> batch, long load) {
     IncarnationNumber as = incarnation;
     long now = wall.millis();
+    long sentNanos = ticker.nanos();
     var _ =
         submitted(batch, as, now)
             .whenComplete(
                 (submission, thrown) -> {
                   Submission result =
                       thrown == null ? submission : new Submission.Unknown(thrown.toString());
-                  makeRoom(batch, result, load, wall.millis() - now);
+                  makeRoom(batch, result, load, millisSince(sentNanos));
                   completeBatch(batch, as, now, result);
                 });
     batch.forEach(pending -> pending.sent.complete(true));
@@ -417,11 +418,10 @@ public final class Proposer {
       }
       if (queue.holdsBack()) {
         // If the log has stalled, a backlog would take one timeout for each part that is released.
-        long queuedBefore =
-            result instanceof Submission.Unknown
-                ? Long.MAX_VALUE
-                : wall.millis() - limits.get(Limit.CHANGE_MILLIS_MAX) / 2;
-        Predicate<Pending> tooOld = held -> held.queuedMillis < queuedBefore;
+        boolean stalled = result instanceof Submission.Unknown;
+        long heldMillisMax = limits.get(Limit.CHANGE_MILLIS_MAX) / 2;
+        Predicate<Pending> tooOld =
+            held -> stalled || millisSince(held.queuedNanos) > heldMillisMax;
         returned.forEach(pending -> dropped.addAll(queue.dropHeldBehind(pending, tooOld)));
       }
       boolean heldBack = queue.holdsBack();
@@ -438,6 +438,10 @@ public final class Proposer {
             ? detail
             : "this tenant has queued more than the log can take in time";
     dropped.forEach(pending -> pending.result.complete(new Proposal.Refused(why)));
+  }
+
+  private long millisSince(long nanos) {
+    return TimeUnit.NANOSECONDS.toMillis(ticker.nanos() - nanos);
   }
 
   private void completeBatch(
@@ -491,7 +495,7 @@ public final class Proposer {
     final int cost;
     final int weight;
     final long nonce;
-    final long queuedMillis = wall.millis();
+    final long queuedNanos = ticker.nanos();
     final RequestContext context;
     final CompletableFuture<Boolean> sent = new CompletableFuture<>();
     final CompletableFuture<Proposal> result = new CompletableFuture<>();

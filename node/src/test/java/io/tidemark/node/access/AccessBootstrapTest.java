@@ -46,6 +46,7 @@ final class AccessBootstrapTest {
             log,
             new NodeName(name),
             new TestingClock(),
+            new TestingTicker(),
             NodeLimits.DEFAULT,
             new RecordedFaults(),
             1,

@@ -117,7 +117,8 @@ public final class TestingNode {
     this.leaderTracker = new LeaderTracker(log, limits, ticker);
     this.state = new ClusterState(log.store()::read, log, leaderTracker);
     this.proposer =
-        new Proposer(log, new NodeName(name), clock, limits, faults, 1_000, BatchTimer.IMMEDIATE);
+        new Proposer(
+            log, new NodeName(name), clock, ticker, limits, faults, 1_000, BatchTimer.IMMEDIATE);
     Outcome outcome =
         outcomeOf(
             new IncarnationCommand.RegisterIncarnation(

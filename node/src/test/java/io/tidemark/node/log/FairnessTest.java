@@ -61,6 +61,7 @@ final class FairnessTest {
 
   private final ArrayDeque<Sent> sent = new ArrayDeque<>();
   private final TestingClock clock = new TestingClock();
+  private final TestingTicker ticker = new TestingTicker();
   private final Proposer proposer =
       new Proposer(
           (entry, _) -> {
@@ -69,6 +70,7 @@ final class FairnessTest {
           },
           new NodeName("n1"),
           clock,
+          ticker,
           LIMITS,
           new RecordedFaults(),
           1,
@@ -171,11 +173,20 @@ final class FairnessTest {
   @Test
   void aBacklogBehindSlowCommitsIsRefusedBeforeItsRequestsTimeOut() {
     var old = propose(3, IMPORT, BUSY).getLast();
-    clock.stepMillis(LIMITS.get(Limit.CHANGE_MILLIS_MAX) / 2 + 1);
+    ticker.advanceMillis(LIMITS.get(Limit.CHANGE_MILLIS_MAX) / 2 + 1);
     var recent = proposer.propose(IMPORT, BUSY);
     commitAll();
     assertInstanceOf(Proposal.Refused.class, old.getNow(null));
     assertInstanceOf(Proposal.Decided.class, recent.getNow(null));
+  }
+
+  @Test
+  void aForwardStepOfTheWallClockRefusesNoBacklog() {
+    var imports = propose(3, IMPORT, BUSY);
+    assertEquals(1, sent.size());
+    clock.stepMillis(LIMITS.get(Limit.CHANGE_MILLIS_MAX));
+    commitAll();
+    imports.forEach(p -> assertInstanceOf(Proposal.Decided.class, p.getNow(null)));
   }
 
   @Test
@@ -321,6 +332,7 @@ final class FairnessTest {
               (entry, _) -> submit(entry),
               new NodeName("n1"),
               () -> Instant.ofEpochMilli(micros / 1_000),
+              () -> micros * 1_000,
               LIMITS,
               new RecordedFaults(),
               1,

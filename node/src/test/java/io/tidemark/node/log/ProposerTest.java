@@ -69,6 +69,7 @@ final class ProposerTest {
         over,
         new NodeName("n1"),
         clock,
+        ticker,
         LIMITS,
         faults,
         firstNonce,
@@ -258,7 +259,8 @@ final class ProposerTest {
           return new CompletableFuture<>();
         };
     Proposer timed =
-        new Proposer(distant, new NodeName("n1"), clock, LIMITS, faults, 1, BatchTimer.SYSTEM);
+        new Proposer(
+            distant, new NodeName("n1"), clock, ticker, LIMITS, faults, 1, BatchTimer.SYSTEM);
     timed.register(new IncarnationNumber(1));
     for (int i = 0; i < 10; i++) {
       var _ = timed.propose(CLOCK, RequestContext.ofNode());
@@ -521,13 +523,13 @@ final class ProposerTest {
   @Test
   void waitingForIdleEndsWithTheLastEntryOrAtTheDeadline() throws InterruptedException {
     register("p");
-    proposer.awaitQuiet(ticker.getAsLong() + 1_000_000, ticker);
+    proposer.awaitQuiet(1);
     log.always(Fate.HOLD);
     CompletableFuture<Proposal> proposal = proposer.propose(CLOCK, RequestContext.ofNode());
-    proposer.awaitQuiet(ticker.getAsLong() - 1, ticker);
+    proposer.awaitQuiet(0);
     assertFalse(proposal.isDone());
     Thread releasing = Thread.ofVirtual().start(log::releaseAll);
-    proposer.awaitQuiet(ticker.getAsLong() + 10_000_000_000L, ticker);
+    proposer.awaitQuiet(10_000);
     releasing.join();
     assertTrue(proposal.isDone());
   }

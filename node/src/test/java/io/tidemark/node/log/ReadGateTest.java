@@ -25,6 +25,7 @@ final class ReadGateTest {
           gate.watching(node.log),
           new NodeName("n1"),
           InstantSource.fixed(Instant.ofEpochMilli(node.state.replicatedMillis())),
+          node.ticker,
           node.limits,
           new RecordedFaults(),
           1_000_000,

@@ -372,7 +372,14 @@ final class NamespaceServiceTest {
   void beforeItIsRegisteredANodeChangesNothing() {
     Proposer unregistered =
         new Proposer(
-            node.log, FakePeers.N1, node.clock, node.limits, node.faults, 7, BatchTimer.IMMEDIATE);
+            node.log,
+            FakePeers.N1,
+            node.clock,
+            node.ticker,
+            node.limits,
+            node.faults,
+            7,
+            BatchTimer.IMMEDIATE);
     assertEquals(IncarnationNumber.NONE, unregistered.incarnation());
     NamespaceService early = service(unregistered);
     Problem refusal = problemOf(() -> early.put(CONTEXT, ORDERS, RULE, Precondition.none(), false));

@@ -278,6 +278,7 @@ final class UpgradeServiceTest {
         log,
         name,
         new TestingClock(),
+        ticker,
         NodeLimits.DEFAULT,
         new RecordedFaults(),
         1,

@@ -220,6 +220,7 @@ final class NodeSteps {
               cluster.log(),
               new NodeName("i1"),
               cluster.clock,
+              cluster.clock::nanos,
               NodeLimits.DEFAULT,
               cluster.log(),
               1,

@@ -128,7 +128,7 @@ final class ServedNode {
     FakePeers peers = new FakePeers();
     this.name = name;
     // The nonces soon reach a multiple of 128, at which a command also sweeps expired documents.
-    proposer = new Proposer(log, name, clock, LIMITS, log, 100, BatchTimer.IMMEDIATE);
+    proposer = new Proposer(log, name, clock, nanos, LIMITS, log, 100, BatchTimer.IMMEDIATE);
     register(process, level, log);
 
     leader = new LeaderTracker(log, LIMITS, nanos);

@@ -34,7 +34,14 @@ final class ClockReportsTest {
   private final TestingScheduler scheduler = new TestingScheduler();
   private final Proposer proposer =
       new Proposer(
-          log, new NodeName("n1"), clock, LIMITS, new RecordedFaults(), 1, BatchTimer.IMMEDIATE);
+          log,
+          new NodeName("n1"),
+          clock,
+          new TestingTicker(),
+          LIMITS,
+          new RecordedFaults(),
+          1,
+          BatchTimer.IMMEDIATE);
   private final ClockReports reports = new ClockReports(proposer, clock, LIMITS);
 
   @Test

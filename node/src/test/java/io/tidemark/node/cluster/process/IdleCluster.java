@@ -30,6 +30,7 @@ public final class IdleCluster implements StateReader {
           new ClockCarryingLog(n1.log, clocks, ticker),
           new NodeName("n1"),
           n1.clock,
+          ticker,
           n1.limits,
           n1.faults,
           500_000,

@@ -34,7 +34,14 @@ final class RegistrationTest {
 
   private Proposer proposer(long firstNonce) {
     return new Proposer(
-        log, new NodeName("n1"), clock, LIMITS, faults, firstNonce, BatchTimer.IMMEDIATE);
+        log,
+        new NodeName("n1"),
+        clock,
+        new TestingTicker(),
+        LIMITS,
+        faults,
+        firstNonce,
+        BatchTimer.IMMEDIATE);
   }
 
   private Registration registration(Proposer through, String processNonce) {

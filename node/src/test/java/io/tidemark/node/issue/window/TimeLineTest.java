@@ -328,6 +328,7 @@ final class TimeLineTest {
             node.log,
             new NodeName("n1"),
             node.clock,
+            node.ticker,
             node.limits,
             node.faults,
             900_000,

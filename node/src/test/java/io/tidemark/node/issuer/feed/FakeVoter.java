@@ -66,7 +66,14 @@ public final class FakeVoter {
   public final IssuerFeedService service;
   private final Proposer proposer =
       new Proposer(
-          log, N1, clock, NodeLimits.DEFAULT, new RecordedFaults(), 1, BatchTimer.IMMEDIATE);
+          log,
+          N1,
+          clock,
+          ticker,
+          NodeLimits.DEFAULT,
+          new RecordedFaults(),
+          1,
+          BatchTimer.IMMEDIATE);
 
   private static final class Ignoring implements AppliedListener {
     @Override

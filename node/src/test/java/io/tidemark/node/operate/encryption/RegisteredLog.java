@@ -31,6 +31,7 @@ record RegisteredLog(FakeLog log, Proposer proposer, LeaderTracker tracker, Test
             log,
             N1,
             new TestingClock(),
+            ticker,
             NodeLimits.DEFAULT,
             new RecordedFaults(),
             1,
