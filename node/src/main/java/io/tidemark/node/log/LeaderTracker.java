@@ -27,6 +27,10 @@ public final class LeaderTracker {
     this.ticker = ticker;
   }
 
+  Ticker ticker() {
+    return ticker;
+  }
+
   /** Returns whether no leader has been known for too long. */
   public boolean isLost() {
     long since = log.leaderlessSinceNanos();

@@ -3,7 +3,6 @@ package io.tidemark.node.log;
 import io.tidemark.node.service.request.Problem;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletionException;
-import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
 /** Waits until this node's state includes everything that was committed before the call. Blocks. */
@@ -43,7 +42,7 @@ public final class QuorumRead {
       } catch (CompletionException | CancellationException e) {
         detail = e.toString();
       }
-      LockSupport.parkNanos(RETRY_NANOS);
+      leaderTracker.ticker().park(RETRY_NANOS);
     }
     return Problem.unavailable(
         Problem.Code.NO_QUORUM, "this node can't confirm that its state is current: " + detail);

@@ -1,8 +1,14 @@
 package io.tidemark.node.support;
 
+import java.util.concurrent.locks.Condition;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.LongSupplier;
 
-/** A monotonic clock. Readings may overflow, so compare them only by their difference. */
+/**
+ * A monotonic clock, and the timed waits that go with it. Readings may overflow, so compare them
+ * only by their difference. The waits take real time, unless a simulation overrides them.
+ */
 @FunctionalInterface
 public interface Ticker extends LongSupplier {
 
@@ -13,5 +19,15 @@ public interface Ticker extends LongSupplier {
   @Override
   default long getAsLong() {
     return nanos();
+  }
+
+  /** Blocks the calling thread for a while. It may return early. */
+  default void park(long nanos) {
+    LockSupport.parkNanos(nanos);
+  }
+
+  /** Returns a condition of the lock for timed waits. */
+  default Condition newCondition(Lock lock) {
+    return lock.newCondition();
   }
 }

@@ -2,6 +2,7 @@ package io.tidemark.node.issue.support;
 
 import io.tidemark.node.service.request.Problem;
 import io.tidemark.node.support.Ticker;
+import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
@@ -24,10 +25,15 @@ import org.jspecify.annotations.Nullable;
 public final class Confirmation {
 
   private static final long NANOS_PER_MILLI = 1_000_000;
+  private static final Executor VIRTUAL_THREADS =
+      task -> {
+        var _ = Thread.ofVirtual().name("tidemark-confirm").start(task);
+      };
 
   private final LongFunction<@Nullable Problem> reads;
   private final Ticker ticker;
   private final long holdNanos;
+  private final Executor renewals;
   private final AtomicBoolean renewing = new AtomicBoolean();
   private volatile long untilNanos;
 
@@ -37,8 +43,14 @@ public final class Confirmation {
    * @param reads performs a blocking linearizable read with a deadline on the monotonic clock;
    *     returns null, or why it failed
    */
+  public Confirmation(LongFunction<@Nullable Problem> reads, Ticker ticker, long holdMillisMax) {
+    this(reads, ticker, holdMillisMax, VIRTUAL_THREADS);
+  }
+
+  /** Creates an unconfirmed instance whose background renewals block a thread of the executor. */
   public Confirmation(
-      LongFunction<@Nullable Problem> reads, Ticker ticker, long holdMillisMax) {
+      LongFunction<@Nullable Problem> reads, Ticker ticker, long holdMillisMax, Executor renewals) {
+    this.renewals = renewals;
     this.reads = reads;
     this.ticker = ticker;
     this.holdNanos = holdMillisMax * NANOS_PER_MILLI;
@@ -80,17 +92,14 @@ public final class Confirmation {
   public void keep(long deadlineNanos) {
     boolean due = ticker.nanos() - untilNanos >= -holdNanos / 5 * 4;
     if (due && renewing.compareAndSet(false, true)) {
-      var _ =
-          Thread.ofVirtual()
-              .name("tidemark-confirm")
-              .start(
-                  () -> {
-                    try {
-                      renew(deadlineNanos);
-                    } finally {
-                      renewing.set(false);
-                    }
-                  });
+      renewals.execute(
+          () -> {
+            try {
+              renew(deadlineNanos);
+            } finally {
+              renewing.set(false);
+            }
+          });
     }
   }
 

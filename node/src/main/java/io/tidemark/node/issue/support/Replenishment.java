@@ -42,7 +42,7 @@ public final class Replenishment {
   private final Supplier<@Nullable CompletableFuture<ReservationResult>> reservation;
   private final Runnable afterwards;
   private final ReentrantLock lock = new ReentrantLock();
-  private final Condition returned = lock.newCondition();
+  private final Condition returned;
   private volatile boolean inFlight;
   private volatile boolean recheck;
   private volatile boolean ended;
@@ -78,6 +78,7 @@ public final class Replenishment {
     this.context = context;
     this.reservation = reservation;
     this.afterwards = afterwards;
+    this.returned = context.ticker().newCondition(lock);
     this.notBeforeNanos = context.ticker().nanos();
   }
 
