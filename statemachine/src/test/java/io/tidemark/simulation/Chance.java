@@ -4,34 +4,34 @@ import java.util.List;
 import java.util.SplittableRandom;
 
 /** The source of all randomness in a run. The same seed produces the same values. */
-final class Chance {
+public final class Chance {
 
   private final SplittableRandom random;
 
-  Chance(long seed) {
+  public Chance(long seed) {
     this.random = new SplittableRandom(seed);
   }
 
   /** From {@code min} to {@code max}, both inclusive. */
-  long between(long min, long max) {
+  public long between(long min, long max) {
     return random.nextLong(min, max + 1);
   }
 
   /** From {@code min} to {@code max}, both inclusive. */
-  int between(int min, int max) {
+  public int between(int min, int max) {
     return random.nextInt(min, max + 1);
   }
 
   /** Returns true with the given probability in percent. */
-  boolean percent(int share) {
+  public boolean percent(int share) {
     return random.nextInt(100) < share;
   }
 
-  <T> T oneOf(List<T> choices) {
+  public <T> T oneOf(List<T> choices) {
     return choices.get(random.nextInt(choices.size()));
   }
 
-  long anyLong() {
+  public long anyLong() {
     return random.nextLong();
   }
 }

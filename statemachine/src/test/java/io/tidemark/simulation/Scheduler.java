@@ -3,7 +3,7 @@ package io.tidemark.simulation;
 import java.util.PriorityQueue;
 
 /** Virtual time. Events run one at a time, in order of their time, then of their scheduling. */
-final class Scheduler {
+public final class Scheduler {
 
   private record Event(long atMillis, long order, Runnable action) implements Comparable<Event> {
 
@@ -18,21 +18,21 @@ final class Scheduler {
   private long nowMillis;
   private long scheduled;
 
-  Scheduler(long startMillis) {
+  public Scheduler(long startMillis) {
     this.nowMillis = startMillis;
   }
 
   /** The true Unix time, which no simulated machine knows exactly. */
-  long nowMillis() {
+  public long nowMillis() {
     return nowMillis;
   }
 
-  void after(long delayMillis, Runnable action) {
+  public void after(long delayMillis, Runnable action) {
     events.add(new Event(nowMillis + delayMillis, scheduled++, action));
   }
 
   /** Runs every event up to and including the given time, and moves the time there. */
-  void runUntil(long untilMillis) {
+  public void runUntil(long untilMillis) {
     for (Event next = events.peek();
         next != null && next.atMillis() <= untilMillis;
         next = events.peek()) {
