@@ -35,6 +35,7 @@ final class IssuingSpeed {
 
   private static final int IDS_PER_ROUND = 500_000;
   private static final int ROUNDS = 4;
+  private static final long WAIT_NANOS_MAX = 10_000_000_000L;
   private static final ThreadMXBean THREADS = (ThreadMXBean) ManagementFactory.getThreadMXBean();
 
   @Test
@@ -125,11 +126,11 @@ final class IssuingSpeed {
     long bytes = THREADS.getCurrentThreadAllocatedBytes();
     long nanos = THREADS.getCurrentThreadCpuTime();
     long missed = 0;
-    for (int issued = 0; issued < IDS_PER_ROUND; ) {
+    for (int issued = 0; issued < IDS_PER_ROUND; issued++) {
       if (generator.tryIssue(1) == null) {
         missed++;
-      } else {
-        issued++;
+        // Only the blocking path confirms the rules, and reserves a sequence's first range.
+        TestingNode.id(generator.issue(1, System.nanoTime() + WAIT_NANOS_MAX));
       }
     }
     return new Cost(
