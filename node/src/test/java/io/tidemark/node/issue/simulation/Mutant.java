@@ -1,8 +1,9 @@
 package io.tidemark.node.issue.simulation;
 
-import java.nio.file.Path;
+import io.tidemark.node.support.SourceEdit;
 
 /** A deliberate bug: one edit of a source file, and the invariant that it must break. */
+@SuppressWarnings("ImmutableEnumChecker") // A record of strings.
 enum Mutant {
   REPLY_NOT_MATCHED_WITH_ITS_COMMAND(
       Invariant.UNIQUE,
@@ -75,18 +76,11 @@ enum Mutant {
       Invariant.PROGRESS, "issue/support/FailedReservations", "one.mayTrigger()", "false");
 
   final Invariant breaks;
-  final Path source;
-
-  /** Text that occurs exactly once in the source. */
-  final String found;
-
-  final String replacement;
+  final SourceEdit edit;
 
   Mutant(Invariant breaks, String type, String found, String replacement) {
     this.breaks = breaks;
-    this.source = Path.of("src/main/java/io/tidemark/node", type + ".java");
-    this.found = found;
-    this.replacement = replacement;
+    this.edit = new SourceEdit(type, found, replacement);
   }
 
   /** Returns code that assumes a reservation to start at the mark that the node has applied. */
