@@ -34,7 +34,7 @@ final class TransferLeaderCommand implements Callable<Integer> {
   @Parameters(
       arity = "0..1",
       paramLabel = "NODE",
-      description = "The new leader (default: the node with the most up-to-date log).")
+      description = "The new leader (default: the healthiest other voter).")
   private @Nullable String node;
 
   @Override

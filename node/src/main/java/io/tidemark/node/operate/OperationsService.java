@@ -71,7 +71,7 @@ public final class OperationsService {
   /**
    * Transfers leadership to another voter.
    *
-   * @param to empty for the voter with the most complete log
+   * @param to empty for the voter that would lead best
    */
   public Transfer transferLeadership(Optional<NodeName> to) {
     if (leaderTracker.isLost()) {
@@ -94,8 +94,8 @@ public final class OperationsService {
   }
 
   /**
-   * Drains or undrains a member. A drained member issues no IDs and does not lead, but it still
-   * votes. A restart clears the drain state. The call is idempotent.
+   * Drains or undrains a member. A drained member issues no IDs and leads only if it must, but it
+   * still votes. A restart clears the drain state. The call is idempotent.
    *
    * @param drained true to drain, false to undrain
    * @param force whether to drain even if no other member is serving

@@ -24,7 +24,6 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
@@ -167,7 +166,7 @@ final class DrainServiceTest {
 
   @Test
   void aLeaderThatIsNotReplacedInTimeIsDrainedWithAWarning() {
-    leadership.replaced = CompletableFuture.failedFuture(new TimeoutException());
+    leadership.replaced = new CompletableFuture<>();
     DrainControl.DrainResult drained = done(() -> service.drain(false));
     assertEquals(DrainControl.Verdict.DONE, drained.verdict());
     assertTrue(drained.detail().contains("until another voter can take over"), drained.detail());

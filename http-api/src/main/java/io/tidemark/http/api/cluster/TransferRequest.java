@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The request that transfers leadership.
  *
- * @param to the new leader; defaults to the most up-to-date voter
+ * @param to the new leader; defaults to the healthiest other voter
  */
 public record TransferRequest(@Nullable String to) implements Validated {
 

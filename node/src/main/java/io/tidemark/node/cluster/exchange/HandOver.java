@@ -9,7 +9,7 @@ public final class HandOver {
 
   /**
    * @param clusterId the sender's cluster
-   * @param to the new leader; null for the voter with the most up-to-date log
+   * @param to the new leader; null for the voter that would lead best
    * @param timeoutMillis how long the transfer may take
    */
   public record Request(String clusterId, @Nullable String to, long timeoutMillis) {}

@@ -8,8 +8,12 @@ sealed interface Action {
 
   record Stay() implements Action {}
 
-  /** Asks these voters for their status, and tests the archive on them and on the leader. */
-  record Probe(Reason reason, List<NodeName> voters) implements Action {}
+  /**
+   * Asks these voters for their status, and tests the archive on them and on the leader.
+   *
+   * @param repeated whether they have just passed the same probe
+   */
+  record Probe(Reason reason, List<NodeName> voters, boolean repeated) implements Action {}
 
   /** The leader accepts no entries until the successor has taken over, or the time is up. */
   record Transfer(Reason reason, NodeName successor, long timeoutMillis) implements Action {}

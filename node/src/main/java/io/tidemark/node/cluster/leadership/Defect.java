@@ -9,10 +9,10 @@ import java.util.Set;
 enum Defect {
   COMMITS_NOTHING,
   NO_SYNC_ARCHIVE,
-  /** Its log takes seconds to write. */
-  LOG_BEHIND,
   /** It applies entries seconds after the others. */
   APPLYING_BEHIND,
+  /** Its log takes seconds to write. */
+  LOG_BEHIND,
   /** Its network is broken, or was when it gave way within the last ten minutes. */
   CUT_OFF,
   DRAINED,

@@ -6,7 +6,6 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 
 /**
  * Decides whether a leader gives up its leadership, and to whom. A pure function.
@@ -25,7 +24,7 @@ final class LeadershipPolicy {
   private static final long TRANSFER_MILLIS = 2_000;
   private static final long RESIGN_AFTER_MILLIS = 500;
 
-  /** How much longer those two may be for a successor with a slow disk. */
+  /** How much longer a transfer may take if the successor has a slow disk. */
   private static final long DISK_MILLIS_MAX = 10_000;
 
   /** After this time, a probe is considered lost. Its requests time out much earlier. */
@@ -44,6 +43,9 @@ final class LeadershipPolicy {
       return seen.nowMillis() < resignation.dueMillis()
           ? new Decision(memory, STAY)
           : resign(seen, memory, resignation.reason(), true);
+    }
+    for (Reason probed : seen.probes().keySet()) {
+      memory = memory.retryingAt(probed, seen.nowMillis());
     }
     for (Trigger trigger : Trigger.all(seen)) {
       Decision decision = respond(seen, memory, trigger);
@@ -69,42 +71,54 @@ final class LeadershipPolicy {
   private static Decision respond(Observation seen, Memory memory, Trigger trigger) {
     Reason reason = trigger.reason();
     long now = seen.nowMillis();
-    ProbeResult probe = seen.probes().get(reason);
-    if ((probe == null && memory.isPaused(reason, now))
-        || (reason.needsProbe() && memory.isTransferring(now))) {
+    if (memory.isPaused(reason, now) || (reason.needsProbe() && memory.isTransferring(now))) {
       return new Decision(memory, STAY);
     }
     if (reason == Reason.ENTRIES_LOST) {
       return resign(seen, memory.afterMove(reason, now), reason, false);
     }
-    Successors successors = new Successors(seen, probe);
+    ProbeResult result = seen.probes().get(reason);
+    return result == null
+        ? byReports(seen, memory, trigger)
+        : byProbe(seen, memory, trigger, result);
+  }
+
+  private static Decision byReports(Observation seen, Memory memory, Trigger trigger) {
+    Reason reason = trigger.reason();
+    Successors successors = new Successors(seen, null);
     List<Follower> allowed = successors.allowedBy(trigger);
-    if (reason == Reason.ARCHIVE) {
-      // An outage for all voters may have begun or ended between their tests, so they are repeated.
-      Set<NodeName> passedOnce = probe == null ? Set.of() : memory.passedOnce();
-      if (passedOnce.isEmpty() && !allowed.isEmpty()) {
-        Set<NodeName> passed = probe == null ? Set.of() : Set.copyOf(names(allowed));
-        return probe(seen, memory.withPassedOnce(passed), reason, allowed);
-      }
-    }
     if (allowed.isEmpty()) {
-      return new Decision(
-          probe == null ? memory : memory.retryingAt(reason, now + reason.pauses.retryMillis()),
-          STAY);
+      return new Decision(memory, STAY);
     }
-    if (probe == null && reason.needsProbe()) {
-      return probe(seen, memory, reason, allowed);
+    return reason.needsProbe()
+        ? probe(seen, memory, reason, allowed, false)
+        : transfer(seen, memory, reason, best(allowed, successors, memory));
+  }
+
+  private static Decision byProbe(
+      Observation seen, Memory memory, Trigger trigger, ProbeResult result) {
+    Reason reason = trigger.reason();
+    Successors successors = new Successors(seen, result);
+    List<Follower> allowed = successors.allowedBy(trigger);
+    if (allowed.isEmpty()) {
+      return new Decision(memory.afterFruitlessProbe(reason, seen.nowMillis()), STAY);
     }
+    // An outage for all voters may have begun or ended between their tests, so they are repeated.
+    return reason == Reason.ARCHIVE && !result.repeated()
+        ? probe(seen, memory, reason, allowed, true)
+        : transfer(seen, memory, reason, best(allowed, successors, memory));
+  }
+
+  private static Follower best(List<Follower> allowed, Successors successors, Memory memory) {
     Comparator<Follower> untriedFirst = Comparator.comparing(it -> !memory.hasAsked(it.name()));
-    Follower best = Collections.max(allowed, untriedFirst.thenComparing(successors.ranking()));
-    return transfer(seen, memory, reason, best);
+    return Collections.max(allowed, untriedFirst.thenComparing(successors.ranking()));
   }
 
   private static Decision probe(
-      Observation seen, Memory memory, Reason reason, List<Follower> voters) {
+      Observation seen, Memory memory, Reason reason, List<Follower> voters, boolean repeated) {
     return new Decision(
         memory.retryingAt(reason, seen.nowMillis() + PROBE_MILLIS_MAX),
-        new Action.Probe(reason, names(voters)));
+        new Action.Probe(reason, voters.stream().map(Follower::name).toList(), repeated));
   }
 
   private static Decision transfer(
@@ -113,12 +127,12 @@ final class LeadershipPolicy {
     // The successor must finish its current write, and then store the last entries and its vote.
     long diskMillis = Math.min(3 * successor.report().logWaitMillis(), DISK_MILLIS_MAX);
     long timeoutMillis = TRANSFER_MILLIS + diskMillis;
+    // A leader that hangs may hold the lock that a transfer needs, so one long write isn't enough.
+    long resignMillis = now + RESIGN_AFTER_MILLIS + (successor.report().slow() ? diskMillis : 0);
     Memory next =
         memory.afterMove(reason, now).transferringTo(successor.name(), now + timeoutMillis);
     return new Decision(
-        reason.resignsIfTransferFails()
-            ? next.resigningAt(reason, now + RESIGN_AFTER_MILLIS + diskMillis)
-            : next,
+        reason.resignsIfTransferFails() ? next.resigningAt(reason, resignMillis) : next,
         new Action.Transfer(reason, successor.name(), timeoutMillis));
   }
 
@@ -128,9 +142,5 @@ final class LeadershipPolicy {
     return new Decision(
         memory.resigningAt(reason, seen.nowMillis() + seen.timeouts().electionMillisMax()),
         new Action.Resign(reason, continued));
-  }
-
-  private static List<NodeName> names(List<Follower> followers) {
-    return followers.stream().map(Follower::name).toList();
   }
 }

@@ -7,7 +7,7 @@ import io.tidemark.node.config.Zones;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.atomic.AtomicLongArray;
+import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -83,7 +83,7 @@ public final class LeadershipService implements DrainListener {
 
   private final Parts parts;
   private final Raft raft;
-  private final AtomicLongArray moves = new AtomicLongArray(Reason.values().length);
+  private final Map<Reason, Long> moves = new ConcurrentHashMap<>();
   private long nowMillis;
   private Memory memory = Memory.EMPTY;
   private @Nullable LeaderSensors sensors;
@@ -190,11 +190,11 @@ public final class LeadershipService implements DrainListener {
   }
 
   private void count(Reason reason) {
-    moves.incrementAndGet(reason.ordinal());
+    moves.merge(reason, 1L, Long::sum);
   }
 
   /** Returns how many transfers and resignations this process has started for a reason. */
   public long moves(Reason reason) {
-    return moves.get(reason.ordinal());
+    return moves.getOrDefault(reason, 0L);
   }
 }

@@ -15,6 +15,9 @@ final class Memory {
 
   static final Memory EMPTY = new Memory(-1, Map.of());
 
+  /** Probes cost requests to the store, but a voter that has recovered should be found soon. */
+  private static final long PROBE_PAUSE_MILLIS_MAX = 16_000;
+
   /** A leader that has decided to resign, and when it is to try next. */
   record Resignation(Reason reason, long dueMillis) {}
 
@@ -35,8 +38,8 @@ final class Memory {
   private final Map<Reason, Pause> pauses = new EnumMap<>(Reason.class);
   private final Map<Reason, Long> retryMillis = new EnumMap<>(Reason.class);
   private final Map<Reason, Integer> moves = new EnumMap<>(Reason.class);
+  private final Map<Reason, Integer> fruitlessProbes = new EnumMap<>(Reason.class);
   private final Set<NodeName> asked = new HashSet<>();
-  private Set<NodeName> passedOnce = Set.of();
   private long transferEndMillis = Long.MIN_VALUE;
   private @Nullable Resignation resignation;
 
@@ -49,8 +52,8 @@ final class Memory {
     Memory copy = new Memory(term, pauses);
     copy.retryMillis.putAll(retryMillis);
     copy.moves.putAll(moves);
+    copy.fruitlessProbes.putAll(fruitlessProbes);
     copy.asked.addAll(asked);
-    copy.passedOnce = passedOnce;
     copy.transferEndMillis = transferEndMillis;
     copy.resignation = resignation;
     return copy;
@@ -62,17 +65,30 @@ final class Memory {
 
   boolean isPaused(Reason reason, long nowMillis) {
     Pause pause = pauses.get(reason);
+    // A term's first move is retried early, and that retry doesn't lengthen the pause.
     boolean isFirstRetry = moves.getOrDefault(reason, 0) == 1;
     return nowMillis < retryMillis.getOrDefault(reason, Long.MIN_VALUE)
         || (pause != null && nowMillis < pause.endMillis() && !isFirstRetry);
   }
 
   Memory withoutPause(Reason reason) {
-    if (!pauses.containsKey(reason)) {
+    if (!pauses.containsKey(reason) && !fruitlessProbes.containsKey(reason)) {
       return this;
     }
     Memory next = copy();
     next.pauses.remove(reason);
+    next.retryMillis.remove(reason);
+    next.fruitlessProbes.remove(reason);
+    return next;
+  }
+
+  Memory afterFruitlessProbe(Reason reason, long nowMillis) {
+    Reason.Pauses limits = reason.pauses;
+    long millisMax = Math.clamp(PROBE_PAUSE_MILLIS_MAX, limits.retryMillis(), limits.millisMax());
+    int doublings = Math.min(fruitlessProbes.getOrDefault(reason, 0), 10);
+    Memory next =
+        retryingAt(reason, nowMillis + Math.min(limits.retryMillis() << doublings, millisMax));
+    next.fruitlessProbes.merge(reason, 1, Integer::sum);
     return next;
   }
 
@@ -117,16 +133,5 @@ final class Memory {
 
   @Nullable Resignation resignation() {
     return resignation;
-  }
-
-  Memory withPassedOnce(Set<NodeName> voters) {
-    Memory next = copy();
-    next.passedOnce = Set.copyOf(voters);
-    return next;
-  }
-
-  /** Returns the voters that could write the archive in the first of two probes. */
-  Set<NodeName> passedOnce() {
-    return passedOnce;
   }
 }

@@ -7,8 +7,10 @@ import java.util.Map;
  * What a leader has learned by asking its possible successors.
  *
  * @param responses without the voters that didn't respond
+ * @param repeated see {@link Action.Probe}
  */
-record ProbeResult(boolean leaderCanWriteArchive, Map<NodeName, Response> responses) {
+record ProbeResult(
+    boolean leaderCanWriteArchive, Map<NodeName, Response> responses, boolean repeated) {
 
   /**
    * @param canWriteArchive true if there is none

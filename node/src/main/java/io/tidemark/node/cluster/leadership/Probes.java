@@ -6,6 +6,7 @@ import io.tidemark.node.config.Zones;
 import java.util.Collection;
 import java.util.EnumMap;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -33,7 +34,9 @@ final class Probes {
         probe.reason(),
         cluster
             .canWriteArchive(raft.self())
-            .thenCombine(ask(probe.voters(), true), ProbeResult::new));
+            .thenCombine(
+                ask(probe.voters(), true),
+                (own, responses) -> new ProbeResult(own, responses, probe.repeated())));
   }
 
   /** Returns the results that have arrived since the last call. */
@@ -42,13 +45,13 @@ final class Probes {
       return Map.of();
     }
     Map<Reason, ProbeResult> results = new EnumMap<>(Reason.class);
-    running.forEach(
-        (reason, result) -> {
-          if (result.isDone()) {
-            results.put(reason, result.resultNow());
-          }
-        });
-    running.keySet().removeAll(results.keySet());
+    for (Reason reason : List.copyOf(running.keySet())) {
+      CompletableFuture<ProbeResult> probe = running.get(reason);
+      if (probe != null && probe.isDone()) {
+        running.remove(reason);
+        results.put(reason, probe.resultNow());
+      }
+    }
     return results;
   }
 

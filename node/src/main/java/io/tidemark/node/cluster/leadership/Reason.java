@@ -8,7 +8,7 @@ public enum Reason {
   ENTRIES_LOST("its entries didn't reach the other voters", new Pauses(0, 30_000, 600_000)),
   LOG_HANGS("it can't write its log; check its disk", Pauses.NONE),
   APPLYING_HANGS("it can't apply its log; check its disk", Pauses.NONE),
-  ARCHIVE("it can't write the archive", new Pauses(2_000, 4_000, 4_000)),
+  ARCHIVE("it can't write the archive", new Pauses(3_000, 4_000, 4_000)),
   BEHIND("it applies its log seconds late; check its disk", new Pauses(1_000, 4_000, 60_000)),
   CUT_OFF("requests between it and the other voters failed", new Pauses(3_000, 30_000, 600_000)),
   DRAINED("it is drained", new Pauses(1_000, 2_000, 60_000)),
@@ -17,8 +17,8 @@ public enum Reason {
   REQUESTED("it is stopping, is being removed, or was told to", Pauses.NONE);
 
   /**
-   * @param retryMillis after a probe that found no successor, and after a term's first move. That
-   *     move is retried early, because its successor may just have been busy
+   * @param retryMillis after a term's first move, whose successor may just have been busy. Also
+   *     after a probe that found no successor, doubling for a while
    * @param millisMin after any other move
    * @param millisMax the limit up to which that pause doubles
    */

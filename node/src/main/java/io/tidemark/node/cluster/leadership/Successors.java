@@ -4,6 +4,7 @@ import io.tidemark.core.value.NodeName;
 import io.tidemark.node.cluster.leadership.Observation.Follower;
 import io.tidemark.node.cluster.leadership.Observation.Leader;
 import io.tidemark.node.cluster.peer.MemberHealth;
+import io.tidemark.node.recovery.archive.ArchiveControl;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
@@ -49,6 +50,7 @@ record Successors(Observation seen, @Nullable ProbeResult probe) {
   Comparator<Follower> ranking() {
     return Comparator.comparing((Follower it) -> !it.report().equals(MemberHealth.UNKNOWN))
         .thenComparing(this::defectsOf, Defect.BETTER_IS_GREATER)
+        .thenComparing(it -> it.report().archiveFault().isEmpty()) // It may be untested.
         // This comes late, because a follower that waits for a sick leader isn't working either.
         .thenComparing(it -> it.report().working())
         .thenComparing(Trigger::appliesQuickly)
@@ -60,7 +62,7 @@ record Successors(Observation seen, @Nullable ProbeResult probe) {
     MemberHealth report = follower.report();
     ProbeResult.Response response = probe == null ? null : probe.responses().get(follower.name());
     Set<Defect> defects = Defect.reportedIn(report, seen.timeouts());
-    if (response == null ? !report.archiveFault().isEmpty() : !response.canWriteArchive()) {
+    if (lacksArchive(report, response)) {
       defects.add(noArchive());
     }
     if (follower.lagMillis() >= seen.timeouts().behindMillis()) {
@@ -75,14 +77,26 @@ record Successors(Observation seen, @Nullable ProbeResult probe) {
     return defects;
   }
 
+  /** A probe that the leader fails too proves no fault, because it asks more than writing does. */
+  private boolean lacksArchive(MemberHealth report, ProbeResult.@Nullable Response response) {
+    if (response != null && (response.canWriteArchive() || leaderPassedProbe())) {
+      return !response.canWriteArchive();
+    }
+    return ArchiveControl.isFault(report.archiveFault());
+  }
+
+  private boolean leaderPassedProbe() {
+    return probe != null && probe.leaderCanWriteArchive();
+  }
+
   /** Includes those that justify no move, because a successor may share them. */
   private Set<Defect> defectsOfLeader() {
     Leader leader = seen.leader();
     Set<Defect> defects = Defect.reportedIn(leader.health(), seen.timeouts());
     defects.remove(Defect.COMMITS_NOTHING); // Such a voter can't take over.
     boolean archiveFails =
-        leader.archiveFailingMillis() > 0 || !leader.health().archiveFault().isEmpty();
-    if (archiveFails && (probe == null || !probe.leaderCanWriteArchive())) {
+        leader.archiveFailingMillis() > 0 || ArchiveControl.isFault(leader.health().archiveFault());
+    if (archiveFails && !leaderPassedProbe()) {
       defects.add(noArchive());
     }
     if (leader.drained()) {

@@ -83,13 +83,20 @@ record Trigger(Reason reason, Defect defect, List<Follower> better) {
                 .toList());
   }
 
+  /** If its log hangs too, no entry is overdue, and no follower gets ahead either. */
   private static Trigger entriesAreLost(Observation seen) {
+    Leader leader = seen.leader();
+    boolean isOverdue = leader.notCommittedMillis() >= seen.timeouts().unacknowledgedMillis();
+    boolean hangsAndIsCutOff =
+        leader.health().logWaitMillis() >= seen.timeouts().stalledMillis()
+            && leader.cutOffMillis() >= seen.timeouts().cutOffMillis();
     return new Trigger(
         Reason.ENTRIES_LOST,
         Defect.COMMITS_NOTHING,
-        seen.leader().notCommittedMillis() < seen.timeouts().unacknowledgedMillis()
-            ? List.of()
-            : seen.followers(Follower::replacesLostEntries));
+        seen.followers(
+            it ->
+                (isOverdue && it.replacesLostEntries())
+                    || (hangsAndIsCutOff && it.replacesBrokenLinks())));
   }
 
   /**

@@ -60,8 +60,9 @@ final class ZoneSensor {
       surveyDueMillis = nowMillis + SURVEY_MILLIS;
     }
     if (survey != null && survey.isDone()) {
-      observe(survey.resultNow(), others.size(), nowMillis);
+      CompletableFuture<Map<NodeName, ProbeResult.Response>> done = survey;
       survey = null;
+      observe(done.resultNow(), others.size(), nowMillis);
     }
   }
 

@@ -41,7 +41,7 @@ final class ArchiveAndDrainTest {
     pass(60_000);
     assertActions();
     raft.writesArchive = N3::equals;
-    pass(2_500);
+    pass(4_500);
     assertActions("transfer n3");
     assertEquals(1, service.moves(Reason.ARCHIVE));
   }
@@ -102,6 +102,26 @@ final class ArchiveAndDrainTest {
   }
 
   @Test
+  void aDrainedFollowerThatIsElectedHandsOver() {
+    raft.leader = N2;
+    assertTrue(service.drained().isDone());
+    pass(5_000);
+    raft.leader = N1;
+    raft.term++;
+    pass(200);
+    assertActions("transfer n2");
+  }
+
+  @Test
+  void aProbeThatAllVotersFailDoesNotKeepADrainedLeader() {
+    raft.syncArchive = true;
+    raft.writesArchive = _ -> false;
+    var _ = service.drained();
+    pass(200);
+    assertActions("transfer n2");
+  }
+
+  @Test
   void itsSuccessorIsHealthyIfPossible() {
     report(SLOW, HEALTHY);
     var _ = service.drained();
@@ -136,9 +156,12 @@ final class ArchiveAndDrainTest {
   @Test
   void aDrainedLeaderNeverHandsOverToAVoterThatOnlyItsStatusShowsAsDrained() {
     raft.statuses = voter -> FakeRaft.status(voter, Zones.NONE, 0, true);
+    AtomicInteger probes = new AtomicInteger();
+    raft.writesArchive = voter -> !voter.equals(N1) || probes.incrementAndGet() > 0;
     var _ = service.drained();
     pass(60_000);
     assertActions();
+    assertEquals(7, probes.get(), "the pause between probes doubles");
   }
 
   @Test

@@ -19,7 +19,7 @@ final class Histories {
       Condition condition = Condition.values()[random.nextInt(Condition.values().length)];
       long fromMillis = random.nextLong(2_400) * ProgressWatch.POLL_MILLIS;
       Fault fault = Fault.of(condition, members(voters, random)).from(fromMillis);
-      boolean stays = left <= 3 && random.nextBoolean();
+      boolean stays = left <= 2 && random.nextBoolean();
       faults.add(
           stays
               ? fault

@@ -16,8 +16,8 @@ import java.util.Optional;
  * members can only infer. A member is <em>sound</em> if its disk, network and reports work.
  *
  * <ol>
- *   <li>Leadership settles, even without the pauses. A defect that follows leadership and a drained
- *       voter of version 1.2 may keep it moving.
+ *   <li>Leadership settles, even without the pauses. A defect that follows leadership and a drain
+ *       beside voters of version 1.2 may keep it moving.
  *   <li>Clients are served if a sound majority includes a voter that can write the archive.
  *   <li>If there is a sound majority, none of its voters would be a better leader.
  *   <li>Conditions that all members share move nothing.
@@ -62,9 +62,11 @@ final class Invariants {
     if (!settles()) {
       return mayKeepMoving() ? "" : "leadership does not settle";
     }
+    boolean followsLeadership =
+        situation.has(CRAWLS_AS_LEADER) || situation.has(Condition.OVERLOADED_AS_LEADER);
     boolean isShared =
         situation.faults().stream().allMatch(it -> it.members().size() == situation.voters());
-    if (isShared && !situation.has(CRAWLS_AS_LEADER) && !cluster.moves.isEmpty()) {
+    if (isShared && !followsLeadership && !cluster.moves.isEmpty()) {
       return "a shared condition has moved leadership";
     }
     List<SimulatedRaft> sound = cluster.rafts.stream().filter(Invariants::isSound).toList();
@@ -113,8 +115,11 @@ final class Invariants {
   }
 
   private boolean mayKeepMoving() {
-    return cluster.rafts.stream()
-        .anyMatch(it -> it.has(CRAWLS_AS_LEADER) || (it.has(VERSION_1_2) && it.has(DRAINED)));
+    return anyHas(CRAWLS_AS_LEADER) || (anyHas(VERSION_1_2) && anyHas(DRAINED));
+  }
+
+  private boolean anyHas(Condition condition) {
+    return cluster.rafts.stream().anyMatch(member -> member.has(condition));
   }
 
   private static boolean isSound(SimulatedRaft member) {

@@ -9,6 +9,7 @@ import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -29,8 +30,20 @@ final class LeadershipSimulationTest {
   @ParameterizedTest
   @ValueSource(ints = {3, 5})
   void noPairOfConditionsViolatesAnInvariant(int voters) {
+    checkPairs(voters, 0);
+  }
+
+  /** The cluster has time to react to the first condition. */
+  @ParameterizedTest
+  @CsvSource({"3, 8000", "3, -8000", "5, 8000", "5, -8000"})
+  @Tag("slow")
+  void noStaggeredPairViolatesAnInvariant(int voters, long delayMillis) {
+    checkPairs(voters, delayMillis);
+  }
+
+  private static void checkPairs(int voters, long delayMillis) {
     List<String> violations =
-        Pairs.of(voters, Long.getLong("simulation.base", 0)).parallelStream()
+        Pairs.of(voters, delayMillis, Long.getLong("simulation.base", 0)).parallelStream()
             .flatMap(situation -> Invariants.violation(situation).stream())
             .toList();
     assertEquals("", String.join("\n", violations));

@@ -10,6 +10,8 @@ enum Mutant {
   APPLYING_IGNORED(
       Scenario.HUNG_READS_LEAVE_TO_THE_QUICKER, "Trigger", "applyingIsBehind(seen),", ""),
   LOST_ENTRIES_IGNORED(Scenario.LOST_ENTRIES_RESIGN, "Trigger", "entriesAreLost(seen),", ""),
+  LOST_ENTRIES_HIDE_A_HUNG_LOG(
+      Scenario.HUNG_LOG_AND_LOST_ENTRIES_RESIGN, "Trigger", "(hangsAndIsCutOff &&", "(false &&"),
   ARCHIVE_IGNORED(Scenario.DRAINED_SOLE_WRITER_LEADS, "Trigger", "archiveFails(seen),", ""),
   BROKEN_LINKS_IGNORED(Scenario.CUT_OFF_LEAVES_WITHOUT_A_STATUS, "Trigger", "isCutOff(seen),", ""),
   DRAIN_IGNORED(Scenario.DRAINED_SOLE_WRITER_LEADS, "Trigger", "isDrained(seen),", ""),
@@ -149,8 +151,13 @@ enum Mutant {
   RESIGNS_DURING_A_SLOW_TRANSFER(
       Scenario.BEHIND_WAITS_FOR_A_SLOW_TRANSFER,
       "LeadershipPolicy",
-      "RESIGN_AFTER_MILLIS + diskMillis",
-      "RESIGN_AFTER_MILLIS"),
+      "successor.report().slow()",
+      "false"),
+  HUNG_LEADER_WAITS_FOR_A_SLOW_DISK(
+      Scenario.HUNG_LOG_LEAVES_AFTER_A_SHARED_PAUSE,
+      "LeadershipPolicy",
+      "successor.report().slow()",
+      "true"),
   PAUSES_END_WITH_THE_TERM(
       Scenario.DEFECT_THAT_FOLLOWS_LEADERSHIP_MOVES_RARELY,
       "Memory",

@@ -13,25 +13,22 @@ import java.util.stream.IntStream;
 /** Enumerates the situations with two conditions. */
 final class Pairs {
 
-  /** Long enough for the cluster to react to the first condition. */
-  private static final long STAGGER_MILLIS = 8_000;
-
   private Pairs() {}
 
   /**
-   * Returns every pair, in each mode of the archive that matters to it. The seed chooses for each
-   * whether the conditions begin together, or which comes first.
+   * Returns every pair, in each mode of the archive that matters to it.
+   *
+   * @param delayMillis how long after the first condition the second begins; may be negative
    */
-  static List<Situation> of(int voters, long seed) {
+  static List<Situation> of(int voters, long delayMillis, long seed) {
     SplittableRandom random = new SplittableRandom(seed);
     List<Situation> situations = new ArrayList<>();
     for (List<Fault> pair : pairs(voters)) {
       boolean needsArchive = pair.stream().anyMatch(fault -> fault.condition() == NO_ARCHIVE);
       for (ArchiveMode mode :
           needsArchive ? List.of(ArchiveMode.SYNC, ArchiveMode.ASYNC) : List.of(ArchiveMode.OFF)) {
-        int later = random.nextInt(3);
-        Fault first = pair.getFirst().from(later == 1 ? STAGGER_MILLIS : 0);
-        Fault second = pair.getLast().from(later == 2 ? STAGGER_MILLIS : 0);
+        Fault first = pair.getFirst().from(Math.max(0, -delayMillis));
+        Fault second = pair.getLast().from(Math.max(0, delayMillis));
         situations.add(Situation.of(voters, first, second).with(mode).withSeed(random.nextLong()));
       }
     }

@@ -49,6 +49,10 @@ enum Scenario {
   HUNG_LOG_PICKS_THE_MOST_CURRENT(
       three(of(LOG_HANGS, 1), of(FSYNC_400_MILLIS, 2)), firstAsks(3_000, "n3")),
   HUNG_LOG_AVOIDS_A_DRAINED_VOTER(three(of(LOG_HANGS, 1), of(DRAINED, 2)), firstAsks(2_500, "n3")),
+  HUNG_LOG_LEAVES_AFTER_A_SHARED_PAUSE(
+      three(of(LOG_HANGS, 2, 3).until(3_000), of(LOG_HANGS, 1)), servesBy(100, 12_000)),
+  HUNG_LOG_AND_LOST_ENTRIES_RESIGN(
+      three(of(LOG_HANGS, 1), of(LOSES_LARGE_PACKETS, 1)), servesBy(100, 16_000)),
   HUNG_SOLE_WRITER_LEAVES(
       three(of(NO_ARCHIVE, 2, 3), of(LOG_HANGS, 1).from(40_000)).with(SYNC),
       firstAsks(51_000, "n2")),
@@ -66,6 +70,9 @@ enum Scenario {
   HUNG_READS_LEAVE_TO_THE_QUICKER(
       three(of(READS_HANG, 1).from(10_000), of(READS_SLOW, 2).from(10_000)),
       firstAsks(17_000, "n3")),
+  HUNG_READS_LEAVE_AFTER_A_PAUSE_OF_THE_FOLLOWERS(
+      three(of(LOG_HANGS, 2, 3).until(2_600), of(READS_HANG, 1).from(3_000)),
+      cluster -> cluster.runUntil(9_000).elections.size() == 1),
   OVERLOADED_LEADER_STAYS(three(of(OVERLOADED_AS_LEADER, 1, 2, 3)), stays()),
   ONE_LATE_LINK_IS_NO_OVERLOAD(
       Situation.of(5, of(READS_SLOW, 1), of(LATE_REPORTS, 5)), at(30_000, "n2")),
