@@ -63,7 +63,7 @@ public final class VoteRequests {
     String voter = message.getServerRequest().getReplyId().toStringUtf8();
     Request request = new Request(voter, message.getCandidateTerm(), message.getPreVote());
     DivisionInfo candidate = division.getInfo();
-    CandidateTimeout.install(division, () -> roundMillis(candidate.getCurrentTerm()));
+    CandidateTimeout.install(division, () -> roundMillis(candidate));
     long sentMillis = nowMillis();
     long waitMillis = rounds.send(request, sentMillis);
     RequestVoteReplyProto reply;
@@ -73,20 +73,34 @@ public final class VoteRequests {
               ? attempt.send()
               : await(attempt, candidate, request.term(), sentMillis + waitMillis);
     } catch (IOException | RuntimeException e) {
-      if (!Thread.currentThread().isInterrupted()) {
+      if (Thread.currentThread().isInterrupted()) {
+        unanswered(request, candidate);
+      } else {
         rounds.failed(request, reasonOf(e));
       }
       throw e;
     }
     if (reply == null) {
+      unanswered(request, candidate);
       throw new IOException(voter + " did not vote in time");
     }
     rounds.responded(request, reply.getServerReply().getSuccess(), sentMillis, nowMillis());
     return reply;
   }
 
+  /** A voter isn't late if another member has cut the round short. */
+  private void unanswered(Request request, DivisionInfo candidate) {
+    if (!candidate.isCandidate()) {
+      rounds.failed(request, "the candidacy ended");
+    }
+  }
+
   /** A long round ends with its last request, so Ratis' own timeout lies beyond that. */
-  private long roundMillis(long term) {
+  private long roundMillis(DivisionInfo candidate) {
+    long term = candidate.getCurrentTerm();
+    if (!candidate.isCandidate()) {
+      return ElectionRounds.USUAL_WAIT; // The term may be another member's.
+    }
     long millis = rounds.beginVote(term, nowMillis());
     return millis == ElectionRounds.USUAL_WAIT ? millis : millis + electionMillisMax;
   }
