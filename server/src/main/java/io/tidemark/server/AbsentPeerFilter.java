@@ -34,6 +34,8 @@ public final class AbsentPeerFilter extends TurboFilter {
           "Network is unreachable",
           "connection timed out",
           "Unable to resolve host",
+          // The peer is stopping.
+          "RST_STREAM closed stream. HTTP/2 error code: CANCEL",
           // This node has dropped the connection to a silent peer.
           "Channel shutdown");
 
@@ -54,8 +56,14 @@ public final class AbsentPeerFilter extends TurboFilter {
     String message = MessageFormatter.basicArrayFormat(format, parameters);
     boolean repeats =
         containsAny(message, CONSEQUENCES)
+            || isReturn(message)
             || (message.contains(FAILED_APPEND) && containsAny(message, SIGNS_OF_ABSENCE));
     return repeats ? FilterReply.DENY : FilterReply.NEUTRAL;
+  }
+
+  /** The first heartbeat that reaches a peer again finds that it has missed entries. */
+  private static boolean isReturn(String message) {
+    return message.contains("received INCONSISTENCY reply") && message.contains(":HEARTBEAT");
   }
 
   private static boolean containsAny(String message, List<String> parts) {

@@ -50,7 +50,7 @@ final class AbsentPeerFilterTest {
     assertEquals(0, logged.list.size());
     root.setLevel(Level.DEBUG);
     warnOfAStoppedPeer();
-    assertEquals(3, logged.list.size());
+    assertEquals(5, logged.list.size());
   }
 
   @Test
@@ -69,9 +69,11 @@ final class AbsentPeerFilterTest {
   }
 
   private void warnOfAStoppedPeer() {
+    ratis.warn(FAILED + "CANCELLED: RST_STREAM closed stream. HTTP/2 error code: CANCEL");
     ratis.warn(FAILED + CAUSED_BY + "java.net.ConnectException: Connection refused");
     ratis.warn("{}: Follower failed (request=null, errorCount={}); keep nextIndex", APPENDER, 2);
     ratis.warn(
         "{}: Timed out {}appendEntries, errorCount={}, request={}", APPENDER, "HEARTBEAT ", 1, "r");
+    ratis.warn("{}: received {} reply, request={}", APPENDER, "INCONSISTENCY", "cid=7:HEARTBEAT");
   }
 }
