@@ -7,7 +7,9 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -19,6 +21,10 @@ final class JavaClientDocumentTest {
   private static String program() throws IOException {
     List<String> blocks =
         BLOCK.matcher(Files.readString(DOCUMENT)).results().map(block -> block.group(1)).toList();
+    Map<Boolean, String> snippets =
+        blocks.stream()
+            .skip(1)
+            .collect(Collectors.partitioningBy(b -> b.startsWith("@Bean"), Collectors.joining()));
     return """
     import io.tidemark.client.*;
     import java.time.*;
@@ -27,9 +33,14 @@ final class JavaClientDocumentTest {
       static void compile(TidemarkClient client) {
         %s
       }
+
+      // Stand-ins for Spring's and MyBatis-Plus' types, on which this module doesn't depend.
+      @interface Bean {}
+      interface IdentifierGenerator { Number nextId(Object entity); }
+      %s
     }
     """
-        .formatted(blocks.get(0), String.join("", blocks.subList(1, blocks.size())));
+        .formatted(blocks.get(0), snippets.get(false), snippets.get(true));
   }
 
   @Test
