@@ -30,19 +30,19 @@ jobs:
       - run: apt-get update -q && apt-get install -q -y --no-install-recommends ca-certificates git
       # The checkout belongs to the runner's user, and the container runs as root.
       - run: git config --system --add safe.directory "$GITHUB_WORKSPACE"
-      - uses: actions/checkout@v5
-      - uses: actions/setup-java@v5
+      - uses: actions/checkout@v7
+      - uses: actions/setup-java@v6
         with: { distribution: temurin, java-version: 25 }
-      - uses: actions/setup-node@v5
+      - uses: actions/setup-node@v7
         with: { node-version: 20 }
-      - uses: mamba-org/setup-micromamba@v2
+      - uses: mamba-org/setup-micromamba@v3
         with: { init-shell: none }
       - if: matrix.stage != 'full'
         run: .ci/run ${{ matrix.stage }}
       - if: matrix.stage == 'full'
         run: .ci/install && mvn -B -ntp verify -Pfull
       - if: failure()
-        uses: actions/upload-artifact@v4
+        uses: actions/upload-artifact@v7
         with:
           name: logs-${{ matrix.stage }}
           path: |
@@ -60,7 +60,7 @@ jobs:
     runs-on: ${{ matrix.runner }}
     timeout-minutes: 45
     steps:
-      - uses: actions/checkout@v5
-      - uses: actions/setup-java@v5
+      - uses: actions/checkout@v7
+      - uses: actions/setup-java@v6
         with: { distribution: temurin, java-version: 25, cache: maven }
       - run: mvn -B -ntp verify
