@@ -64,6 +64,10 @@ import org.junit.jupiter.params.provider.CsvSource;
 final class GenerateHandlerTest {
 
   private final SimpleMeterRegistry registry = new SimpleMeterRegistry();
+
+  /** Kept beyond the handler's removal, because the registry refers to the counts only weakly. */
+  private final RequestMeters meters = new RequestMeters(registry);
+
   private final Socket socket = new Socket();
   private final Router router = new Router();
   private final CountingIssuing issuing = new CountingIssuing();
@@ -78,7 +82,7 @@ final class GenerateHandlerTest {
                   new RequestIds(RandomGenerator.of("L64X128MixRandom")),
                   new BlockingExecutor(new WaitingRequests(1, 1)),
                   CorsPolicy.NONE,
-                  new RequestMeters(registry),
+                  meters,
                   null),
               new ResponseQueue(new DateHeader(InstantSource.system()), () -> 0),
               new DecodedRequests(),
