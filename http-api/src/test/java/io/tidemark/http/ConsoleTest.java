@@ -103,6 +103,15 @@ final class ConsoleTest extends SharedServer {
   }
 
   @Test
+  void theConsoleMayCallALocalNodeThroughAPlainHttpProxy() throws Exception {
+    String path = "/v1/namespaces/orders";
+    String body = "{\"kind\":\"sequence\"}";
+    String host = "ids.example.com:8000";
+    assertEquals(
+        201, server.put(path, body, "Origin", "http://" + host, "X-Forwarded-Host", host).status());
+  }
+
+  @Test
   void withoutTheConsoleOnlyTheReferenceRemains() throws Exception {
     try (RunningServer plain = new RunningServer(null, CorsPolicy.NONE, new ConsoleConfig(false))) {
       plain.node.keys.create("shop", TenantId.DEFAULT, Grants.NONE);

@@ -63,6 +63,12 @@ final class LeasesTest extends SharedServer {
   }
 
   @Test
+  void aHolderMayContainASlash() throws Exception {
+    Reply claimed = server.put("/v1/worker-pools/orders/leases/shop%2Fpod-7", "{\"bits\":10}");
+    assertEquals(0, ok(claimed).required("worker").asInt());
+  }
+
+  @Test
   void aGeneratorCanRestrictItsWorkerNumber() throws Exception {
     String path = "/v1/worker-pools/orders/leases/pod-7";
     assertEquals(512, server.put(path, "{\"workers\":\"512-1023\"}").json().path("worker").asInt());
