@@ -72,6 +72,8 @@
 
     <!-- Run time. SLF4J, Logback and picocli come from the platform. -->
     <micronaut.platform.version>4.10.17</micronaut.platform.version>
+    <!-- The router of 4.10.37 rejects %2F in a path variable, but the holder of a worker number may contain a slash. -->
+    <micronaut.core.version>4.10.36</micronaut.core.version>
     <netty.version>4.2.21.Final</netty.version>
     <jackson.version>2.21.9</jackson.version>
     <micrometer.version>1.18.0</micrometer.version>
@@ -285,6 +287,92 @@
         <groupId>org.apache.kafka</groupId>
         <artifactId>kafka_2.13</artifactId>
         <version>${kafka.version}</version>
+      </dependency>
+      <!-- Newer than the platform's. List every module of Micronaut's core that the build uses, so that they match. -->
+      <dependency>
+        <groupId>io.micronaut</groupId>
+        <artifactId>micronaut-aop</artifactId>
+        <version>${micronaut.core.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.micronaut</groupId>
+        <artifactId>micronaut-buffer-netty</artifactId>
+        <version>${micronaut.core.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.micronaut</groupId>
+        <artifactId>micronaut-context</artifactId>
+        <version>${micronaut.core.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.micronaut</groupId>
+        <artifactId>micronaut-context-propagation</artifactId>
+        <version>${micronaut.core.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.micronaut</groupId>
+        <artifactId>micronaut-core</artifactId>
+        <version>${micronaut.core.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.micronaut</groupId>
+        <artifactId>micronaut-core-processor</artifactId>
+        <version>${micronaut.core.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.micronaut</groupId>
+        <artifactId>micronaut-core-reactive</artifactId>
+        <version>${micronaut.core.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.micronaut</groupId>
+        <artifactId>micronaut-http</artifactId>
+        <version>${micronaut.core.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.micronaut</groupId>
+        <artifactId>micronaut-http-netty</artifactId>
+        <version>${micronaut.core.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.micronaut</groupId>
+        <artifactId>micronaut-http-server</artifactId>
+        <version>${micronaut.core.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.micronaut</groupId>
+        <artifactId>micronaut-http-server-netty</artifactId>
+        <version>${micronaut.core.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.micronaut</groupId>
+        <artifactId>micronaut-inject</artifactId>
+        <version>${micronaut.core.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.micronaut</groupId>
+        <artifactId>micronaut-inject-java</artifactId>
+        <version>${micronaut.core.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.micronaut</groupId>
+        <artifactId>micronaut-jackson-core</artifactId>
+        <version>${micronaut.core.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.micronaut</groupId>
+        <artifactId>micronaut-jackson-databind</artifactId>
+        <version>${micronaut.core.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.micronaut</groupId>
+        <artifactId>micronaut-json-core</artifactId>
+        <version>${micronaut.core.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.micronaut</groupId>
+        <artifactId>micronaut-router</artifactId>
+        <version>${micronaut.core.version}</version>
       </dependency>
       <dependency>
         <groupId>org.apache.ratis</groupId>

@@ -9,8 +9,8 @@ import java.io.IOException;
 
 /**
  * Fails a routed request whose body can't be decoded. Netty ends such a body with a final chunk
- * that is marked as failed. Micronaut ignores the mark and would treat the partial or empty body as
- * complete.
+ * that is marked as failed. Micronaut would report it with an exception of its own, without the
+ * problem that describes a malformed body.
  *
  * <p>One instance per HTTP/1 connection, placed directly before Micronaut's handler.
  */
