@@ -10,7 +10,9 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.time.Instant;
+import java.time.LocalDate;
+import java.time.Year;
+import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -28,7 +30,10 @@ import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
  * Follows the guides in the order of the manual's index, in one shell and on one cluster. Each
- * command must succeed, and print what its {@link Guide} says.
+ * command must print what its {@link Guide} says, and succeed unless that is an error.
+ *
+ * <p>The guides must work on any date. So the test runs in the middle of next year, and changes no
+ * date or year in a command.
  */
 @ExtendWith(ClusterLogs.class)
 @Tag("slow")
@@ -39,23 +44,29 @@ final class GuidesIT {
   private static final Pattern ROOT_KEY = Pattern.compile("(?m)\\btmk_\\w{20,}");
   private static final Duration WEBHOOK_MAX = Duration.ofSeconds(20);
 
-  /** The nodes' time: in the year of the guides' invoices, and after their dates. */
-  private static final Instant START = Instant.parse("2026-12-30T10:00:00Z");
+  /** The nodes' and the shell's date. In July, {@code late=31d} keeps no earlier year open. */
+  private static final LocalDate TODAY = Year.now(ZoneOffset.UTC).plusYears(1).atMonth(7).atDay(15);
+
+  /** The current year in the outputs that the guides show. */
+  private static final int SAMPLE_YEAR = 2026;
+
+  /** The year of an invoice number, or a yearly period. */
+  private static final Pattern YEAR =
+      Pattern.compile("\\b20\\d\\d(?=-\\d{6}\\b)|(?<=\"period\":\")20\\d\\d");
+
+  private static final Pattern DATE = Pattern.compile("\\d{4}-\\d\\d-\\d\\d");
+
+  /** The console's guide has no command to run. The others need more servers: see their ITs. */
+  private static final Set<String> LEFT_OUT =
+      Set.of("guides/console.md", "guides/redis.md", "guides/shipping-events.md");
 
   /**
-   * The console's guide has no command to run. The others need more servers or other times: see
-   * their ITs.
+   * Sets the date, makes an HTTP error fail the command, shortens the benchmark, and accepts a slow
+   * check.
    */
-  private static final Set<String> LEFT_OUT =
-      Set.of(
-          "guides/console.md",
-          "guides/redis.md",
-          "guides/shipping-events.md",
-          "guides/year-end.md");
-
-  /** Makes an HTTP error fail the command, shortens the benchmark, and accepts a slow check. */
   private static final String FUNCTIONS =
       """
+      date() { command date -d "$TODAY" "$@"; }
       curl() {
         [ "$1" != --fail ] || shift
         command curl --fail-with-body -sS "$@"
@@ -77,7 +88,7 @@ final class GuidesIT {
 
   @Test
   void theGuidesWorkOneAfterAnother() throws IOException {
-    FakeClocks.of(cluster).startClusterAt(START);
+    FakeClocks.of(cluster).startClusterAt(TODAY.atTime(10, 0).toInstant(ZoneOffset.UTC));
     List<String> pages =
         GUIDE_IN_INDEX
             .matcher(Files.readString(DOCS.resolve("README.md")))
@@ -114,7 +125,13 @@ final class GuidesIT {
     Terminal terminal =
         new Terminal(
             cluster.directory(),
-            Map.of("LAUNCHER", RealProcess.launcher().toString(), "TIDEMARK_ENDPOINTS", endpoints));
+            Map.of(
+                "LAUNCHER",
+                RealProcess.launcher().toString(),
+                "TIDEMARK_ENDPOINTS",
+                endpoints,
+                "TODAY",
+                TODAY.toString()));
     assertEquals(0, terminal.run(FUNCTIONS));
     return terminal;
   }
@@ -129,6 +146,12 @@ final class GuidesIT {
     return text;
   }
 
+  private static String inCurrentYear(String output) {
+    int shift = TODAY.getYear() - SAMPLE_YEAR;
+    return YEAR.matcher(output)
+        .replaceAll(year -> Integer.toString(Integer.parseInt(year.group()) + shift));
+  }
+
   private boolean works(Step step, Terminal terminal) throws IOException {
     String command = step.command();
     assertFalse(
@@ -137,7 +160,8 @@ final class GuidesIT {
     for (Map.Entry<String, String> value : copied.entrySet()) {
       command = command.replace(value.getKey(), value.getValue());
     }
-    if (terminal.run(command) != 0) {
+    boolean isError = step.output().contains("\"code\":");
+    if ((terminal.run(command) != 0) != isError) {
       return false;
     }
     if (command.startsWith("tidemark access ")) {
@@ -146,7 +170,7 @@ final class GuidesIT {
           .results()
           .forEach(key -> copied.put("tmk_...", key.group()));
     }
-    StatedOutput stated = new StatedOutput(step.output());
+    StatedOutput stated = new StatedOutput(inCurrentYear(step.output()));
     try {
       copied.putAll(
           Awaitility.await()
@@ -154,6 +178,7 @@ final class GuidesIT {
               .pollDelay(Duration.ZERO)
               .until(() -> stated.findIn(terminal.output()), Optional::isPresent)
               .orElseThrow());
+      copied.keySet().removeIf(DATE.asMatchPredicate());
       return true;
     } catch (ConditionTimeoutException e) {
       return false;

@@ -17,7 +17,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** Follows the year-end guide on one node, whose clock is set as the page's comments say. */
+/**
+ * Follows the year-end guide across midnight, with the {@code late} that it recommends. The node's
+ * clock is set as the page's comments say. {@link GuidesIT} rehearses it on another day.
+ */
 @ExtendWith(ClusterLogs.class)
 @Tag("slow")
 final class YearEndIT {
@@ -32,7 +35,8 @@ final class YearEndIT {
   @Test
   void theGuideWorksAcrossMidnight() throws IOException {
     String address = "127.0.0.1:" + node.httpPort();
-    String page = Files.readString(PAGE).replace("localhost:8080", address);
+    String page =
+        Files.readString(PAGE).replace("localhost:8080", address).replace("late=400d", "late=31d");
     var sections = SECTION.matcher(page).results().toList();
     clocks.startClusterAt(Instant.parse(sections.getFirst().group(1)));
     Map<String, String> variables =
@@ -43,6 +47,8 @@ final class YearEndIT {
             "http://" + address);
     try (Terminal terminal = new Terminal(cluster.directory(), variables)) {
       terminal.run("tidemark() { \"$LAUNCHER\" \"$@\"; }; curl() { command curl -sS \"$@\"; }");
+      String inNewYear = sections.getLast().group(1);
+      terminal.run("date() { command date -d %s \"$@\"; }".formatted(inNewYear));
       for (var section : sections) {
         passUntil(Instant.parse(section.group(1)));
         for (Step step : Guide.parse(section.group(2)).steps()) {
