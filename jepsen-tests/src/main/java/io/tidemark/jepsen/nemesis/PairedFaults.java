@@ -68,6 +68,8 @@ final class PairedFaults {
     return Injection.of(writer, LASTS, heal)
         .withDetail(Archived.MODE, Archive.SYNC)
         .withDetail(Sickness.LEADER_STAYS, false)
+        .withDetail(Sickness.DRAINED, true)
+        .withDetail(Sickness.NAMED, true)
         .withDetail(Sickness.LEADS, writer.name());
   }
 
