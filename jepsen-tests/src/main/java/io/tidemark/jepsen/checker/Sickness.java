@@ -40,8 +40,8 @@ public final class Sickness implements Checker {
   /** A fault's detail: the node that must lead when the fault ends. */
   public static final String LEADS = "leads";
 
-  /** A fault's detail: whether it has drained the victim, which then refuses IDs at once. */
-  public static final String DRAINED = "drained";
+  /** A fault's detail: whether it stops or drains its victims, which then refuse IDs at once. */
+  public static final String STOPS = "stops";
 
   private static final long DEGRADED_MILLIS_MAX = 20_000;
   private static final long HAND_OVER_EVERY_MILLIS = 300_000;
@@ -207,7 +207,7 @@ public final class Sickness implements Checker {
   }
 
   private void checkUnreadyFirst(Episode episode, String node) {
-    boolean wasReady = !episode.requires(DRAINED);
+    boolean wasReady = !episode.requires(STOPS);
     for (Probe probe : during(episode, node)) {
       if (probe.failsPlain() && wasReady) {
         violation(

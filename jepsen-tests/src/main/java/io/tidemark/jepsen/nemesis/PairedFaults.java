@@ -46,6 +46,7 @@ final class PairedFaults {
     Db.require(leader + " does not start", () -> leader.client().get("/health/liveness").isOk());
     return Injection.of(db.nodes(), LASTS, slow.stalls()::heal)
         .withDetail(Sickness.LEADER_STAYS, false)
+        .withDetail(Sickness.STOPS, true)
         .withDetail(Sickness.SERVES_REFS, leader.name())
         .withDetail(Sickness.CULPRIT, slow.name())
         .withDetail(Sickness.NAMED, true)
@@ -68,7 +69,7 @@ final class PairedFaults {
     return Injection.of(writer, LASTS, heal)
         .withDetail(Archived.MODE, Archive.SYNC)
         .withDetail(Sickness.LEADER_STAYS, false)
-        .withDetail(Sickness.DRAINED, true)
+        .withDetail(Sickness.STOPS, true)
         .withDetail(Sickness.NAMED, true)
         .withDetail(Sickness.LEADS, writer.name());
   }
