@@ -196,6 +196,7 @@ final class ConnectionCommands {
     return executor
         .run(
             Claim.blocking(Caller.pending(credential)),
+            session.login().requester(),
             () -> node.admission().authenticate(credential),
             Result::<Caller>failure)
         .thenApply(

@@ -8,6 +8,7 @@ import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.handler.codec.ByteToMessageDecoder;
 import io.netty.handler.codec.DecoderException;
 import io.netty.handler.timeout.IdleStateEvent;
+import io.tidemark.http.capacity.BatchTurns;
 import io.tidemark.http.capacity.ClientConnection;
 import io.tidemark.http.edge.AccessLog;
 import java.io.IOException;
@@ -24,6 +25,7 @@ import org.slf4j.LoggerFactory;
  *   <li>Commands run one at a time, as in Redis. Consecutive {@code INCR} commands for the same key
  *       are batched into one request.
  *   <li>Nothing blocks. Reading pauses while a command is waiting or the client is not reading.
+ *   <li>A large {@code INCRBY} may have to wait for its {@linkplain BatchTurns turn}.
  *   <li>The responses to one read are sent with one flush.
  * </ol>
  */
@@ -52,6 +54,8 @@ final class ConnectionHandler extends ChannelInboundHandlerAdapter {
   private @Nullable ByteBuf responses;
   private @Nullable IncrementBatch increase;
   private @Nullable ClientConnection connection;
+  private @Nullable BatchTurns turns;
+  private BatchTurns.@Nullable Ticket ticket;
   private long chargedBytes;
   private boolean chargedRunning;
   private boolean proceeding;
@@ -73,6 +77,7 @@ final class ConnectionHandler extends ChannelInboundHandlerAdapter {
   @Override
   public void handlerAdded(ChannelHandlerContext context) {
     connection = ClientConnection.of(context.channel());
+    turns = increaseCommands.turns(context.executor());
   }
 
   @Override
@@ -141,6 +146,10 @@ final class ConnectionHandler extends ChannelInboundHandlerAdapter {
 
   private void releaseBuffers() {
     ended = true;
+    session.end();
+    if (ticket != null) {
+      ticket.abandon();
+    }
     ByteBuf unread = received;
     received = null;
     if (unread != null) {
@@ -194,7 +203,7 @@ final class ConnectionHandler extends ChannelInboundHandlerAdapter {
     while (!waiting && !ended && !session.isClosing() && context.channel().isWritable()) {
       IncrementBatch batch = increase;
       if (batch != null && batch.commands() > 0) {
-        await(context, increaseCommands.handle(session, batch, out(context)));
+        increment(context, batch);
       } else if (!takeCommand(context)) {
         break;
       }
@@ -202,6 +211,28 @@ final class ConnectionHandler extends ChannelInboundHandlerAdapter {
       if (written != null && written.readableBytes() >= BUFFERED_BYTES_MAX) {
         send(context);
       }
+    }
+  }
+
+  private void increment(ChannelHandlerContext context, IncrementBatch batch) {
+    if (turns == null || turns.mayRun(batch.by())) {
+      await(context, increaseCommands.handle(session, batch, out(context)));
+      return;
+    }
+    waiting = true;
+    ticket =
+        turns.await(
+            session.context().caller(),
+            inTime -> resume(context, out -> incrementInTurn(context, batch, inTime, out)));
+  }
+
+  private void incrementInTurn(
+      ChannelHandlerContext context, IncrementBatch batch, boolean inTime, RespWriter out) {
+    ticket = null;
+    if (inTime) {
+      await(context, increaseCommands.handle(session, batch, out));
+    } else {
+      increaseCommands.refuseLate(session, batch, out);
     }
   }
 

@@ -5,6 +5,7 @@ import io.tidemark.http.api.namespace.CounterStatus;
 import io.tidemark.node.namespace.NamespaceService.Consistency;
 import io.tidemark.node.service.request.Credential;
 import io.tidemark.node.service.request.RequestContext;
+import io.tidemark.node.service.request.Requester;
 import io.tidemark.node.service.request.Result;
 import java.util.List;
 
@@ -15,7 +16,14 @@ import java.util.List;
 interface Counters {
 
   /** A connection's credential at the time of a command, and the counters as it reaches them. */
-  record Login(Credential credential, Counters counters) {}
+  record Login(Credential credential, Counters counters, Requester requester) {
+
+    /** Returns the login for the steps that follow a change, which must not be dropped. */
+    Login afterChange() {
+      return new Login(
+          credential, counters, new Requester(Requester.Work.REST_OF_CHANGE, requester.hasLeft()));
+    }
+  }
 
   /** The authorized caller, and the login that authenticated it. */
   record Client(RequestContext context, Login login) {}

@@ -57,6 +57,11 @@ final class IncrementBatch {
     return by == 1 ? "INCR" : "INCRBY";
   }
 
+  /** Returns how many numbers each command takes. */
+  int by() {
+    return by;
+  }
+
   /** Returns how many numbers to request next. */
   int count() {
     return batched ? by * commands : by;

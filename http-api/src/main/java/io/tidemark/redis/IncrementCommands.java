@@ -1,11 +1,14 @@
 package io.tidemark.redis;
 
+import io.netty.util.concurrent.EventExecutor;
 import io.netty.util.concurrent.FastThreadLocal;
+import io.tidemark.http.capacity.BatchTurns;
 import io.tidemark.http.edge.AccessLog;
 import io.tidemark.node.service.IdText;
 import io.tidemark.node.service.IssuedIds;
 import io.tidemark.node.service.request.Problem;
 import io.tidemark.node.service.request.Result;
+import io.tidemark.node.service.request.RunningRequest;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -57,7 +60,8 @@ final class IncrementCommands {
             session.context().named(entry(session, batch).requestId()),
             session.login(),
             batch.key(),
-            batch.count())
+            batch.count(),
+            /* costly= */ false) // It has had its turn on the event loop.
         .handle(
             (later, failure) ->
                 late -> {
@@ -67,6 +71,16 @@ final class IncrementCommands {
                     fail(session, batch, failure, late);
                   }
                 });
+  }
+
+  /** Returns the turns of the large increments on an event loop. */
+  BatchTurns turns(EventExecutor loop) {
+    return sequences.turns(loop);
+  }
+
+  /** Refuses a batch whose turn came too late. */
+  void refuseLate(Session session, IncrementBatch batch, RespWriter out) {
+    respond(session, batch, Result.failure(RunningRequest.LATE), out);
   }
 
   private static IdText begun() {

@@ -3,6 +3,7 @@ package io.tidemark.redis;
 import io.tidemark.access.Permission;
 import io.tidemark.core.value.NamespaceName;
 import io.tidemark.http.api.namespace.CounterStatus;
+import io.tidemark.http.capacity.BatchTurns;
 import io.tidemark.node.namespace.NamespaceService.Consistency;
 import io.tidemark.node.service.IdText;
 import io.tidemark.node.service.request.Caller;
@@ -154,7 +155,12 @@ final class RedisKeyCommands {
         return done();
       }
       return step(
-          sequences.issue(context, login, requests.getFirst().key(), count),
+          sequences.issue(
+              context,
+              first instanceof Create ? login.afterChange() : login,
+              requests.getFirst().key(),
+              count,
+              count > BatchTurns.SMALL_COUNT_MAX),
           ids -> {
             IdText text = new IdText().begin(IdText.Shape.LINES);
             ids.writer().accept(text);

@@ -1,10 +1,12 @@
 package io.tidemark.redis;
 
+import io.netty.util.concurrent.EventExecutor;
 import io.tidemark.access.Permission;
 import io.tidemark.core.namespace.SequenceRule;
 import io.tidemark.core.value.NamespaceKey;
 import io.tidemark.core.value.NamespaceName;
 import io.tidemark.http.api.namespace.CounterStatus;
+import io.tidemark.http.capacity.BatchTurns;
 import io.tidemark.http.capacity.WaitingRequests.Claim;
 import io.tidemark.http.edge.BlockingExecutor;
 import io.tidemark.node.NodeServices;
@@ -18,6 +20,7 @@ import io.tidemark.node.service.request.Caller;
 import io.tidemark.node.service.request.Problem;
 import io.tidemark.node.service.request.RequestContext;
 import io.tidemark.node.service.request.Result;
+import io.tidemark.node.service.request.RunningRequest;
 import io.tidemark.redis.Counters.Client;
 import io.tidemark.redis.Counters.Login;
 import java.util.Optional;
@@ -76,9 +79,10 @@ final class Sequences {
    * Issues asynchronously, and creates the namespace if it does not exist.
    *
    * @param context the credential's caller and the request id
+   * @param costly whether it must take a turn if it needs a thread
    */
   CompletionStage<Result<IssuedIds>> issue(
-      RequestContext context, Login login, RedisKey key, int count) {
+      RequestContext context, Login login, RedisKey key, int count, boolean costly) {
     NamespaceName name = key.name();
     if (!known.contains(new NamespaceKey(context.tenant(), name))
         || context.caller().pending() != null
@@ -88,7 +92,11 @@ final class Sequences {
     BlockingRunner blocking =
         task ->
             executor
-                .<Result<IssuedIds>>run(Claim.blocking(context.caller()), task, Result::failure)
+                .<Result<IssuedIds>>run(
+                    Claim.blocking(context.caller()),
+                    login.requester(),
+                    costly ? () -> RunningRequest.inTurn(context.tenant(), task) : task,
+                    Result::failure)
                 .toCompletableFuture();
     return node.issue(request(context, name, count), blocking)
         .thenCompose(
@@ -96,6 +104,11 @@ final class Sequences {
                 isMissing(result)
                     ? issueOnThread(context, login, key, count)
                     : CompletableFuture.completedStage(result));
+  }
+
+  /** Returns the turns of the large increments on an event loop. */
+  BatchTurns turns(EventExecutor loop) {
+    return executor.waiting().batchTurns(loop);
   }
 
   private Claim claim(Login login) {
@@ -109,6 +122,7 @@ final class Sequences {
     NamespaceName name = key.name();
     return executor.run(
         claim(login),
+        login.requester(),
         () ->
             authorized(
                 login,
@@ -143,6 +157,7 @@ final class Sequences {
       Consistency consistency) {
     return executor.run(
         claim(login),
+        login.requester(),
         () ->
             authorized(
                 login, requestId, permissions, name, client -> find(client, name, consistency)),
@@ -176,6 +191,7 @@ final class Sequences {
     NamespaceName name = key.name();
     return executor.run(
         claim(login),
+        login.requester(),
         () ->
             authorized(
                 login,

@@ -5,6 +5,7 @@ import io.tidemark.node.service.Admission;
 import io.tidemark.node.service.request.Caller;
 import io.tidemark.node.service.request.Credential;
 import io.tidemark.node.service.request.RequestContext;
+import io.tidemark.node.service.request.Requester;
 import java.net.InetAddress;
 import org.jspecify.annotations.Nullable;
 
@@ -27,6 +28,10 @@ final class Session {
   private String name = "";
   private boolean resp3;
   private boolean closing;
+  private volatile boolean ended;
+
+  /** Any command may be the first step of a change. */
+  private final Requester requester = new Requester(Requester.Work.CHANGE, () -> ended);
 
   /**
    * Creates the state of a new connection.
@@ -75,7 +80,12 @@ final class Session {
   }
 
   Counters.Login login() {
-    return new Counters.Login(credential, counters);
+    return new Counters.Login(credential, counters, requester);
+  }
+
+  /** Records that the connection has closed. */
+  void end() {
+    ended = true;
   }
 
   /** Builds a credential with this connection's address, without applying it. */

@@ -20,6 +20,7 @@ import io.tidemark.node.service.IdIssuing;
 import io.tidemark.node.service.IssueRequest;
 import io.tidemark.node.service.request.Credential;
 import io.tidemark.node.service.request.RequestContext;
+import io.tidemark.node.service.request.Requester;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -174,7 +175,10 @@ final class RedisKeyCommandsTest {
     var client =
         new Counters.Client(
             RequestContext.ofNode(),
-            new Counters.Login(new Credential(null, Credential.UNKNOWN_ADDRESS, null), counters));
+            new Counters.Login(
+                new Credential(null, Credential.UNKNOWN_ADDRESS, null),
+                counters,
+                new Requester(Requester.Work.CHANGE, () -> false)));
     var before = counters.get(client, name, Consistency.LINEARIZABLE).orThrow();
     redis.expect("INCR k => :11");
 

@@ -17,6 +17,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.function.LongSupplier;
 import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
 import org.awaitility.Awaitility;
@@ -24,10 +25,16 @@ import org.awaitility.Awaitility;
 /** A connection to a node that renders each response on one line, such as {@code [:1, :2]}. */
 final class TestConnection implements AutoCloseable {
 
-  private final BlockingExecutor executor = new BlockingExecutor(new WaitingRequests(8, 0));
+  private final BlockingExecutor executor;
   private final EmbeddedChannel channel;
 
   TestConnection(ObservedNode node) {
+    this(node, () -> 0);
+  }
+
+  /** Creates a connection whose event loop measures large increments with this clock. */
+  TestConnection(ObservedNode node, LongSupplier nanos) {
+    executor = new BlockingExecutor(new WaitingRequests(8, 0, 0, nanos));
     CommandLog journal = new CommandLog(new SimpleMeterRegistry(), System::nanoTime, () -> 1);
     Sequences sequences = new Sequences(node, executor);
     channel =

@@ -4,21 +4,31 @@ import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Tags;
+import io.netty.util.concurrent.EventExecutor;
 import io.tidemark.node.service.request.Caller;
 import io.tidemark.node.service.request.Problem;
+import io.tidemark.node.service.request.RunningRequest.Drop;
 import io.tidemark.node.service.request.Shares;
 import java.util.EnumMap;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Limits the requests that wait on one port. Each kind of wait has its own capacity, which the
  * tenants share. Thread-safe.
  */
 public final class WaitingRequests {
+  private static final Logger LOG = LoggerFactory.getLogger(WaitingRequests.class);
+
   private static final int FORWARDED_MAX = 2_048;
   private static final int RESERVE_MAX = 64;
 
@@ -33,7 +43,7 @@ public final class WaitingRequests {
     LONG_POLL,
     /** A voter's response to an issuer. */
     FORWARDED,
-    /** Memory for a large response. */
+    /** Memory for a large response, or its turn on the event loop. */
     BATCH,
     /** Anything, if it is an operator's request that found no other place. */
     RESERVE
@@ -76,6 +86,9 @@ public final class WaitingRequests {
 
   private final Map<Kind, Pool> pools = new EnumMap<>(Kind.class);
   private final Shares bodyBytes;
+  private final Map<EventExecutor, BatchTurns> batchTurns = new ConcurrentHashMap<>();
+  private final LongSupplier nanos;
+  private final OverloadLog overloadLog;
 
   /** Creates an instance for requests that keep no large bodies. */
   public WaitingRequests(int blockingMax, int longPollsMax) {
@@ -84,6 +97,13 @@ public final class WaitingRequests {
 
   /** Creates an instance with the given {@link ClientLimits}. */
   public WaitingRequests(int blockingMax, int longPollsMax, int bodyBytesMax) {
+    this(blockingMax, longPollsMax, bodyBytesMax, System::nanoTime);
+  }
+
+  /** Creates an instance that measures waits with the given monotonic clock. */
+  public WaitingRequests(int blockingMax, int longPollsMax, int bodyBytesMax, LongSupplier nanos) {
+    this.nanos = nanos;
+    overloadLog = new OverloadLog(nanos, LOG::warn);
     bodyBytes = new Shares(bodyBytesMax);
     for (Kind kind : Kind.values()) {
       int capacity =
@@ -109,7 +129,7 @@ public final class WaitingRequests {
     int bytes = claim.bodyBytes();
     Holder holder = Holder.of(claim.caller());
     if (!budget.tryAcquire(holder, bytes)) {
-      countRefusal(claim.kind());
+      shed(claim.caller(), claim.kind(), Drop.LATE);
       return null;
     }
     Place place = tryEnterPool(claim);
@@ -130,9 +150,25 @@ public final class WaitingRequests {
       place = pool(Kind.RESERVE).tryEnter(claim.caller().principal());
     }
     if (place == null) {
-      countRefusal(claim.operates() ? Kind.RESERVE : claim.kind());
+      shed(claim.caller(), claim.operates() ? Kind.RESERVE : claim.kind(), Drop.LATE);
     }
     return place;
+  }
+
+  /** Returns the turns of the large batches on an event loop. */
+  public BatchTurns batchTurns(EventExecutor loop) {
+    // Unlike other tasks, one that is scheduled can't run ahead of the sockets indefinitely.
+    Executor afterSockets =
+        task -> {
+          var _ = loop.schedule(task, 0, TimeUnit.NANOSECONDS);
+        };
+    return batchTurns.computeIfAbsent(loop, _ -> new BatchTurns(this, afterSockets, nanos));
+  }
+
+  /** Counts and logs a request that the node was too busy to serve. */
+  public void shed(Caller caller, Kind kind, Drop why) {
+    countRefusal(kind);
+    overloadLog.shed(caller, why);
   }
 
   /** Counts a request that was refused by another limit on this kind of wait. */

@@ -3,6 +3,9 @@ package io.tidemark.http.edge;
 import io.tidemark.http.capacity.WaitingRequests;
 import io.tidemark.http.capacity.WaitingRequests.Claim;
 import io.tidemark.node.service.request.Problem;
+import io.tidemark.node.service.request.Requester;
+import io.tidemark.node.service.request.RunningRequest;
+import io.tidemark.node.service.request.Turns;
 import jakarta.annotation.PreDestroy;
 import jakarta.inject.Singleton;
 import java.util.concurrent.CompletableFuture;
@@ -13,12 +16,16 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
-/** Runs blocking requests, each on its own virtual thread, up to a concurrency limit. */
+/**
+ * Runs blocking requests, each on its own virtual thread, up to a concurrency limit. Each is a
+ * {@link RunningRequest}, so the costly ones take turns and the abandoned ones are dropped.
+ */
 @Singleton
 public final class BlockingExecutor {
 
   private final ExecutorService virtualThreads =
       Executors.newThreadPerTaskExecutor(Thread.ofVirtual().name("http-", 0).factory());
+  private final Turns turns = new Turns();
   private final WaitingRequests waiting;
 
   /** Creates an executor with the given limits. */
@@ -34,16 +41,24 @@ public final class BlockingExecutor {
   /**
    * Runs a task.
    *
-   * @param refused produces the result instead if the limit is reached or the node is stopping
+   * @param refused produces the result instead if the limit is reached, the request is dropped at
+   *     its start, or the node is stopping
    * @return a stage that completes after the task's place is released
    */
-  public <T> CompletionStage<T> run(Claim claim, Supplier<T> task, Function<Problem, T> refused) {
+  public <T> CompletionStage<T> run(
+      Claim claim, Requester requester, Supplier<T> task, Function<Problem, T> refused) {
     WaitingRequests.Place place = waiting.tryEnter(claim);
     if (place == null) {
       return CompletableFuture.completedFuture(refused.apply(waiting.refusal(claim.kind())));
     }
+    RunningRequest request =
+        new RunningRequest(
+            requester,
+            turns,
+            System::nanoTime,
+            why -> waiting.shed(claim.caller(), claim.kind(), why));
     try {
-      return CompletableFuture.supplyAsync(task, virtualThreads)
+      return CompletableFuture.supplyAsync(() -> request.run(task, refused), virtualThreads)
           .whenComplete((result, failure) -> place.release());
     } catch (RejectedExecutionException e) {
       place.release();

@@ -9,12 +9,18 @@ import io.micronaut.http.body.ByteBody;
 import io.micronaut.http.server.netty.NettyHttpRequest;
 import io.micronaut.web.router.RouteAttributes;
 import io.micronaut.web.router.UriRouteInfo;
+import io.netty.channel.Channel;
+import io.tidemark.http.annotation.Cost;
 import io.tidemark.http.capacity.ClientConnection;
 import io.tidemark.http.capacity.Holder;
 import io.tidemark.http.capacity.WaitingRequests.Claim;
 import io.tidemark.http.problem.ServerLimits;
+import io.tidemark.node.service.request.Caller;
 import io.tidemark.node.service.request.Problem;
 import io.tidemark.node.service.request.ProblemException;
+import io.tidemark.node.service.request.Requester;
+import io.tidemark.node.service.request.Requester.Work;
+import io.tidemark.node.service.request.RunningRequest;
 import io.tidemark.node.support.Ticker;
 import jakarta.inject.Singleton;
 import java.util.concurrent.CompletionStage;
@@ -22,8 +28,8 @@ import java.util.function.Supplier;
 
 /**
  * Runs request handlers, on the event loop or, if they may block, on a virtual thread. Puts the
- * request id into the logging context, checks access, and converts a {@link ProblemException} into
- * an error response.
+ * request id into the logging context, checks access, makes a route of large {@link Cost} wait for
+ * its turn, and converts a {@link ProblemException} into an error response.
  */
 @Singleton
 final class RequestRunner {
@@ -86,21 +92,42 @@ final class RequestRunner {
   private CompletionStage<HttpResponse<?>> blocking(
       Exchange exchange, int bodyBytes, Handler handler) {
     Claim claim = authentication.claim(exchange).withBody(bodyBytes);
-    ClientConnection connection =
+    Channel channel =
         exchange.request() instanceof NettyHttpRequest<?> netty
-            ? ClientConnection.of(netty.getChannelHandlerContext().channel())
+            ? netty.getChannelHandlerContext().channel()
             : null;
+    ClientConnection connection = channel == null ? null : ClientConnection.of(channel);
     if (connection != null) {
       connection.identify(claim.caller());
     }
+    Handler paced = isCostly(exchange) ? inTurns(handler, claim) : handler;
+    HttpMethod method = exchange.getMethod();
     Handler bounded =
-        connection != null && exchange.getMethod() == HttpMethod.GET
-            ? admitted -> read(admitted, handler, connection, claim)
-            : handler;
+        connection != null && method == HttpMethod.GET
+            ? admitted -> read(admitted, paced, connection, claim)
+            : paced;
+    Work work = method == HttpMethod.GET || method == HttpMethod.HEAD ? Work.READ : Work.CHANGE;
     return executor.run(
         claim,
+        new Requester(work, () -> channel != null && !channel.isActive()),
         () -> respond(exchange, bounded),
         problem -> responses.complete(exchange, responses.problem(exchange, problem)));
+  }
+
+  private static boolean isCostly(Exchange exchange) {
+    return RouteAttributes.getRouteMatch(exchange.request())
+            .flatMap(route -> route.getAnnotationMetadata().enumValue(Cost.class, Cost.Size.class))
+            .orElse(Cost.Size.LARGE)
+        == Cost.Size.LARGE;
+  }
+
+  /** Operators have turns of their own, so that they don't queue behind a tenant's lists. */
+  private static Handler inTurns(Handler handler, Claim claim) {
+    return admitted -> {
+      Caller caller = admitted.context().caller();
+      RunningRequest.takeTurns(claim.operates() ? caller.principal() : caller.tenant());
+      return handler.handle(admitted);
+    };
   }
 
   /** A read has no effect, so it can still be refused once the size of its response is known. */

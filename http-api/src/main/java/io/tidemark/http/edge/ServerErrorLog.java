@@ -1,6 +1,7 @@
 package io.tidemark.http.edge;
 
 import io.tidemark.node.service.request.Problem;
+import io.tidemark.node.service.request.RunningRequest;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -57,7 +58,8 @@ public final class ServerErrorLog {
    */
   public static void write(
       Problem refusal, String method, String path, String requestId, @Nullable String traceparent) {
-    if (isServerError(refusal.code())) {
+    // Clients leave at any load. If many do, the port logs its overload.
+    if (isServerError(refusal.code()) && !refusal.equals(RunningRequest.ABANDONED)) {
       PROCESS.log(refusal, method, path, requestId, traceparent);
     }
   }

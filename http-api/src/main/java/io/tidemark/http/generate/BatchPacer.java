@@ -1,5 +1,9 @@
 package io.tidemark.http.generate;
 
+import static io.tidemark.http.capacity.BatchTurns.SMALL_COUNT_MAX;
+
+import io.netty.channel.Channel;
+import io.tidemark.http.capacity.BatchTurns;
 import io.tidemark.http.capacity.ClientConnection;
 import io.tidemark.http.capacity.WaitingRequests;
 import io.tidemark.http.capacity.WaitingRequests.Claim;
@@ -9,8 +13,9 @@ import io.tidemark.node.service.request.Problem;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Delays the large batches of one connection or stream while memory for responses is short, before
- * any ID is issued for them. Confined to the connection's event loop.
+ * Delays the large batches of one connection or stream until their {@linkplain BatchTurns turn},
+ * and while memory for responses is short. No ID is issued for them before that. Confined to the
+ * connection's event loop.
  */
 final class BatchPacer implements ClientConnection.Waiter {
   static final Problem NO_ROOM =
@@ -18,9 +23,6 @@ final class BatchPacer implements ClientConnection.Waiter {
           Problem.Code.OVERLOADED,
           "this node holds too many responses that clients have not read; read earlier responses"
               + " first, or request fewer IDs");
-
-  /** Batches up to this size never wait. */
-  private static final int SMALL_COUNT_MAX = 100;
 
   /** A UUID in a JSON array. */
   private static final long BYTES_PER_ID = 39;
@@ -31,11 +33,17 @@ final class BatchPacer implements ClientConnection.Waiter {
   enum Decision {
     SERVE,
     WAIT,
-    REFUSE
+    /** There is no memory for the response. */
+    REFUSE,
+    /** The request got no turn. */
+    LATE
   }
 
   private final WaitingRequests waiting;
   private @Nullable ClientConnection connection;
+  private @Nullable BatchTurns turns;
+  private BatchTurns.@Nullable Ticket ticket;
+  private boolean hasTurn;
   private Runnable proceed = () -> {};
   private long expectedBytes;
   private WaitingRequests.@Nullable Place place;
@@ -52,30 +60,45 @@ final class BatchPacer implements ClientConnection.Waiter {
    *
    * @param onResume presents the request that had to wait to {@link #decide} again
    */
-  void attach(@Nullable ClientConnection tracked, Runnable onResume) {
-    connection = tracked;
+  void attach(Channel channel, Runnable onResume) {
+    connection = ClientConnection.of(channel);
+    turns = connection == null ? null : waiting.batchTurns(channel.eventLoop());
     proceed = onResume;
   }
 
   /** Starts a new request. */
   void begin(Caller caller) {
     afterWait = null;
+    hasTurn = false;
     if (connection != null) {
       connection.identify(caller);
     }
   }
 
   boolean hasRoom(int count) {
-    return count <= SMALL_COUNT_MAX
-        || connection == null
-        || (!connection.hasWaiters() && connection.hasRoom());
+    return count <= SMALL_COUNT_MAX || ((turns == null || turns.mayRun(count)) && hasMemory());
+  }
+
+  private boolean hasMemory() {
+    return connection == null || (!connection.hasWaiters() && connection.hasRoom());
   }
 
   Decision decide(Caller caller, int count, int bodyBytes) {
     if (afterWait != null) {
       return afterWait;
     }
-    if (connection == null || hasRoom(count)) {
+    if (connection == null || turns == null || count <= SMALL_COUNT_MAX) {
+      return Decision.SERVE;
+    }
+    if (!hasTurn && !turns.mayRun(count)) {
+      place = waiting.tryEnter(new Claim(caller, Kind.BATCH, false).withBody(bodyBytes));
+      if (place == null) {
+        return Decision.LATE;
+      }
+      ticket = turns.await(caller, this::resumeInTurn);
+      return Decision.WAIT;
+    }
+    if (hasMemory()) {
       return Decision.SERVE;
     }
     if (bodyBytes > BODY_BYTES_MAX) {
@@ -112,8 +135,20 @@ final class BatchPacer implements ClientConnection.Waiter {
     proceed.run();
   }
 
+  private void resumeInTurn(boolean inTime) {
+    ticket = null;
+    leaveQueue();
+    hasTurn = inTime;
+    afterWait = inTime ? null : Decision.LATE;
+    proceed.run();
+  }
+
   /** Frees everything, because the client has left. */
   void close() {
+    if (ticket != null) {
+      ticket.abandon();
+      ticket = null;
+    }
     leaveQueue();
     if (connection != null && expectedBytes > 0) {
       connection.addExpected(-expectedBytes);

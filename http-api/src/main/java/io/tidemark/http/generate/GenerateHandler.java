@@ -17,11 +17,11 @@ import io.netty.handler.codec.http.LastHttpContent;
 import io.netty.handler.timeout.IdleState;
 import io.netty.handler.timeout.IdleStateEvent;
 import io.netty.util.ReferenceCountUtil;
-import io.tidemark.http.capacity.ClientConnection;
 import io.tidemark.http.edge.ContinueResponse;
 import io.tidemark.http.problem.HttpProblems;
 import io.tidemark.node.service.request.Problem;
 import io.tidemark.node.service.request.ProblemException;
+import io.tidemark.node.service.request.RunningRequest;
 import io.tidemark.node.support.Ticker;
 import java.util.ArrayDeque;
 import org.jspecify.annotations.Nullable;
@@ -94,7 +94,7 @@ final class GenerateHandler extends ChannelDuplexHandler {
 
   @Override
   public void handlerAdded(ChannelHandlerContext context) {
-    pacer.attach(ClientConnection.of(context.channel()), () -> proceed(context));
+    pacer.attach(context.channel(), () -> proceed(context));
   }
 
   @Override
@@ -219,10 +219,9 @@ final class GenerateHandler extends ChannelDuplexHandler {
   }
 
   /**
-   * Returns whether a message can be processed now. Unless a batch waits for memory, a body always
-   * can; a new request waits until the other side (this handler or Micronaut) has sent its
-   * responses. Micronaut gets one request at a time, because it would queue any number of unread
-   * responses.
+   * Returns whether a message can be processed now. Unless a batch waits, a body always can; a new
+   * request waits until the other side (this handler or Micronaut) has sent its responses.
+   * Micronaut gets one request at a time, because it would queue any number of unread responses.
    */
   private boolean canTake(ChannelHandlerContext context, Object message) {
     if (pacer.isWaiting()) {
@@ -353,6 +352,7 @@ final class GenerateHandler extends ChannelDuplexHandler {
         }
       }
       case REFUSE -> respond(context, current, HttpReply.problem(current, BatchPacer.NO_ROOM));
+      case LATE -> respond(context, current, HttpReply.problem(current, RunningRequest.LATE));
       case WAIT -> {
         // The body is read again later, under the access rules of that time.
         envelope = current;
@@ -436,7 +436,7 @@ final class GenerateHandler extends ChannelDuplexHandler {
         && closeWanted == null;
   }
 
-  /** Returns whether there is memory for a response with this many IDs. */
+  /** Returns whether a request for this many IDs can be served without waiting. */
   boolean hasRoom(int count) {
     return pacer.hasRoom(count);
   }

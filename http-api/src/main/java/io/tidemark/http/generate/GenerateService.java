@@ -3,6 +3,7 @@ package io.tidemark.http.generate;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufAllocator;
 import io.netty.buffer.Unpooled;
+import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.handler.codec.http.HttpHeaders;
 import io.netty.util.AsciiString;
@@ -24,6 +25,8 @@ import io.tidemark.node.service.IdText;
 import io.tidemark.node.service.Idempotency;
 import io.tidemark.node.service.IssueRequest;
 import io.tidemark.node.service.IssuedIds;
+import io.tidemark.node.service.request.Requester;
+import io.tidemark.node.service.request.Requester.Work;
 import io.tidemark.node.service.request.Result;
 import io.tidemark.node.support.Ticker;
 import io.tidemark.node.support.failure.Causes;
@@ -208,7 +211,7 @@ final class GenerateService {
       return;
     }
     var _ =
-        start(envelope, parsed.request().named(envelope.id()))
+        start(context.channel(), envelope, parsed.request().named(envelope.id()))
             .handleAsync(
                 (result, failure) -> {
                   callback.accept(
@@ -238,18 +241,21 @@ final class GenerateService {
   }
 
   /** Issues asynchronously, and uses a virtual thread only if the node has to block. */
-  private CompletionStage<Result<IssuedIds>> start(RequestEnvelope envelope, IssueRequest request) {
+  private CompletionStage<Result<IssuedIds>> start(
+      Channel channel, RequestEnvelope envelope, IssueRequest request) {
     try {
-      return issuing.issue(request, task -> runBlocking(envelope, task).toCompletableFuture());
+      return issuing.issue(
+          request, task -> runBlocking(channel, envelope, task).toCompletableFuture());
     } catch (RuntimeException e) {
       return CompletableFuture.failedStage(e);
     }
   }
 
   private CompletionStage<Result<IssuedIds>> runBlocking(
-      RequestEnvelope envelope, Supplier<Result<IssuedIds>> task) {
+      Channel channel, RequestEnvelope envelope, Supplier<Result<IssuedIds>> task) {
     return executor.run(
         Claim.blocking(envelope.context().caller()),
+        new Requester(Work.CHANGE, () -> !channel.isActive()),
         () -> {
           try (var _ = envelope.logScope()) {
             return task.get();

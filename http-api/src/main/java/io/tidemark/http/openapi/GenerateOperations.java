@@ -13,6 +13,7 @@ import io.swagger.v3.oas.annotations.media.Schema;
 import io.swagger.v3.oas.annotations.responses.ApiResponse;
 import io.swagger.v3.oas.annotations.tags.Tag;
 import io.tidemark.access.Permission;
+import io.tidemark.http.annotation.Cost;
 import io.tidemark.http.annotation.Errors;
 import io.tidemark.http.annotation.MayReplay;
 import io.tidemark.http.annotation.RequiresPermission;
@@ -34,6 +35,7 @@ interface GenerateOperations {
    * response are skipped and never issued again.
    */
   @Post("/generate")
+  @Cost(Cost.Size.QUEUED)
   @RequiresPermission(Permission.ISSUE)
   @Parameter(
       name = "Idempotency-Key",
@@ -87,6 +89,7 @@ interface GenerateOperations {
    * Retrying is safe: IDs in a lost response are skipped and never issued again.
    */
   @Post("/v1/generate")
+  @Cost(Cost.Size.QUEUED)
   @RequiresPermission(Permission.ISSUE)
   @Parameter(
       name = "Idempotency-Key",

@@ -9,6 +9,7 @@ import io.swagger.v3.oas.annotations.media.Content;
 import io.swagger.v3.oas.annotations.media.Schema;
 import io.swagger.v3.oas.annotations.responses.ApiResponse;
 import io.swagger.v3.oas.annotations.tags.Tag;
+import io.tidemark.http.annotation.Cost;
 import io.tidemark.http.annotation.PublicRoute;
 import io.tidemark.http.edge.Exchange;
 import io.tidemark.http.edge.ResponseFactory;
@@ -60,6 +61,7 @@ final class OpenApiResource {
 
   /** Get this OpenAPI document. */
   @Get("/openapi.json")
+  @Cost(Cost.Size.SMALL)
   @ApiResponse(
       responseCode = "200",
       content = @Content(schema = @Schema(implementation = OpenApi.class)))
@@ -70,6 +72,7 @@ final class OpenApiResource {
 
   /** Get the API reference as an HTML page. */
   @Get("/docs")
+  @Cost(Cost.Size.SMALL)
   @ApiResponse(
       responseCode = "200",
       content = @Content(mediaType = MediaType.TEXT_HTML, schema = @Schema(type = "string")))

@@ -13,6 +13,7 @@ import io.swagger.v3.oas.annotations.media.Schema;
 import io.swagger.v3.oas.annotations.responses.ApiResponse;
 import io.swagger.v3.oas.annotations.tags.Tag;
 import io.tidemark.access.Permission;
+import io.tidemark.http.annotation.Cost;
 import io.tidemark.http.annotation.Errors;
 import io.tidemark.http.annotation.Irreversible;
 import io.tidemark.http.annotation.PerTenant;
@@ -99,6 +100,7 @@ final class EventsResource {
    * @param lastEvent the event id to resume after
    */
   @Get
+  @Cost(Cost.Size.LARGE)
   @RequiresPermission(Permission.AUDIT)
   @ApiResponse(
       responseCode = "200",
@@ -182,6 +184,7 @@ final class EventsResource {
    * @param event the event id; defaults to the latest
    */
   @Get("/checkpoint")
+  @Cost(Cost.Size.SMALL)
   @RequiresPermission(Permission.AUDIT)
   @Errors(Code.EVENT_NOT_FOUND)
   Checkpoint getCheckpoint(Exchange exchange, @QueryValue @Nullable String event) {
@@ -192,6 +195,7 @@ final class EventsResource {
 
   /** Resolve the pseudonym of a person. Pseudonyms begin with {@code person:}. */
   @Get("/persons/{name}")
+  @Cost(Cost.Size.SMALL)
   @RequiresPermission(Permission.AUDIT)
   @Errors(Code.PERSON_NOT_FOUND)
   Person getPerson(@PathVariable String name) {
@@ -204,6 +208,7 @@ final class EventsResource {
    * @param dryRun whether to only check the request
    */
   @Delete("/persons/{name}")
+  @Cost(Cost.Size.SMALL)
   @RequiresPermission(Permission.ROOT)
   @PerTenant
   @EmptyBody

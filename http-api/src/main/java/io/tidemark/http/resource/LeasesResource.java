@@ -16,6 +16,7 @@ import io.swagger.v3.oas.annotations.parameters.RequestBody;
 import io.swagger.v3.oas.annotations.tags.Tag;
 import io.tidemark.access.Permission;
 import io.tidemark.core.value.NamespaceName;
+import io.tidemark.http.annotation.Cost;
 import io.tidemark.http.annotation.Errors;
 import io.tidemark.http.annotation.RequiresPermission;
 import io.tidemark.http.api.lease.Lease;
@@ -58,6 +59,7 @@ final class LeasesResource {
    * @param token the fencing token to watch
    */
   @Get("/v1/leases/{name}")
+  @Cost(Cost.Size.SMALL)
   @RequiresPermission(Permission.ISSUE)
   @Errors({Code.LEASE_NOT_FOUND, Code.TENANT_NOT_FOUND})
   Lease getLease(
@@ -79,6 +81,7 @@ final class LeasesResource {
 
   /** Acquire or renew a lease. */
   @Put("/v1/leases/{name}")
+  @Cost(Cost.Size.SMALL)
   @RequiresPermission(Permission.ISSUE)
   @Errors(Code.LEASE_HELD)
   Lease acquireLease(Exchange exchange, @PathVariable String name, @Body LeaseRequest body) {
@@ -90,6 +93,7 @@ final class LeasesResource {
 
   /** Release a lease. */
   @Delete("/v1/leases/{name}")
+  @Cost(Cost.Size.SMALL)
   @RequiresPermission(Permission.ISSUE)
   @Parameter(name = "name", in = ParameterIn.PATH)
   @Parameter(
@@ -113,6 +117,7 @@ final class LeasesResource {
 
   /** Lease a worker number and a timestamp range to an external generator. */
   @Put(POOLS + "{name}" + OF_POOL + "{holder}")
+  @Cost(Cost.Size.SMALL)
   @RequiresPermission(Permission.ISSUE)
   @RequestBody(content = @Content(schema = @Schema(implementation = WorkerRequest.class)))
   @Errors(Code.WORKERS_EXHAUSTED)

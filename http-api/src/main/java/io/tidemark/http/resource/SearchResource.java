@@ -10,6 +10,7 @@ import io.swagger.v3.oas.annotations.tags.Tag;
 import io.tidemark.access.Permission;
 import io.tidemark.access.Redaction;
 import io.tidemark.core.value.NamespaceName;
+import io.tidemark.http.annotation.Cost;
 import io.tidemark.http.annotation.RequiresPermission;
 import io.tidemark.http.api.search.SearchMatch;
 import io.tidemark.http.api.search.SearchResult;
@@ -53,6 +54,7 @@ final class SearchResource {
    * @param namespace look only in this namespace
    */
   @Get("/v1/search")
+  @Cost(Cost.Size.LARGE)
   @RequiresPermission(
       value = Permission.READ,
       or = {Permission.ISSUE, Permission.MONITOR, Permission.BACKUP})

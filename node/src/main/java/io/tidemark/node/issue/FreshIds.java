@@ -1,8 +1,10 @@
 package io.tidemark.node.issue;
 
+import io.tidemark.core.namespace.NamespaceRecord;
 import io.tidemark.core.value.NamespaceKey;
 import io.tidemark.core.value.NamespaceName;
 import io.tidemark.node.issue.support.IdGenerator;
+import io.tidemark.node.issue.support.SequencePrinter;
 import io.tidemark.node.log.LeaderTracker;
 import io.tidemark.node.log.QuorumRead;
 import io.tidemark.node.service.IdText;
@@ -36,10 +38,13 @@ record FreshIds(
     return generator == null ? null : generator.tryIssue(request.count(), text);
   }
 
-  /** See {@link IdGenerator#isSlow}. */
+  /** Returns whether the request is for a large batch of opaque IDs, in any mode of sequence. */
   boolean isSlow(IssueRequest request) {
-    IdGenerator generator = generatorOf(request);
-    return generator != null && generator.isSlow(request.count());
+    if (request.count() <= SequencePrinter.QUICK_OPAQUE_MAX) {
+      return false;
+    }
+    NamespaceRecord namespace = generators.idempotentCommands().namespaceOf(request);
+    return namespace != null && IdempotentRequest.isSlowlyPrinted(namespace);
   }
 
   /**

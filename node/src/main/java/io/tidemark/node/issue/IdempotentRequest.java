@@ -226,7 +226,7 @@ final class IdempotentRequest {
   }
 
   /** Returns whether IDs are encrypted, which is too slow for the threads that deliver results. */
-  private static boolean isSlowlyPrinted(NamespaceRecord namespace) {
+  static boolean isSlowlyPrinted(NamespaceRecord namespace) {
     SequenceRule rule = namespace.rule().sequence();
     Template template = rule == null ? null : rule.compiled();
     return template != null && template.isOpaque();

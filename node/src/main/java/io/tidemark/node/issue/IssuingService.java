@@ -16,6 +16,7 @@ import io.tidemark.node.service.IssueRequest.Source;
 import io.tidemark.node.service.IssuedIds;
 import io.tidemark.node.service.request.Problem;
 import io.tidemark.node.service.request.Result;
+import io.tidemark.node.service.request.RunningRequest;
 import io.tidemark.node.service.request.Shares;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -36,7 +37,6 @@ public final class IssuingService implements IdIssuing {
   private final QuorumRead quorumRead;
   private final Semaphore waiters;
   private final Shares tenantShares;
-  private final SlowBatches slowBatches = new SlowBatches();
 
   /** Ordered by deadline, because all requests have the same timeout. */
   private final ConcurrentLinkedQueue<Joined> joined = new ConcurrentLinkedQueue<>();
@@ -128,7 +128,11 @@ public final class IssuingService implements IdIssuing {
   }
 
   private CompletableFuture<Result<IssuedIds>> route(
-      FreshIds freshIds, IssueRequest request, BlockingRunner blocking) {
+      FreshIds freshIds, IssueRequest request, BlockingRunner runner) {
+    boolean slow = freshIds.isSlow(request);
+    // The turn comes first, so that the rule and the period are those of that moment.
+    BlockingRunner blocking =
+        slow ? task -> runner.run(() -> RunningRequest.inTurn(request.tenant(), task)) : runner;
     if (request.idempotency() != null) {
       return new IdempotentRequest(request, freshIds).start(blocking);
     }
@@ -142,14 +146,9 @@ public final class IssuingService implements IdIssuing {
     if (!request.series().isEmpty()) {
       return failed(IdempotentCommands.needsNamespace("a series"));
     }
-    return freshIds.isSlow(request)
-        ? blocking.run(() -> generateSlowBatch(freshIds, request))
+    return slow
+        ? blocking.run(() -> IssuedIds.from(freshIds.generate(request)))
         : afterReservation(freshIds, request, blocking);
-  }
-
-  /** Queues first, so that the rule, the period and the deadline are those of the batch's turn. */
-  private Result<IssuedIds> generateSlowBatch(FreshIds freshIds, IssueRequest request) {
-    return slowBatches.run(() -> IssuedIds.from(freshIds.generate(request)));
   }
 
   /** Waits for a reservation, without a thread if possible. */

@@ -17,6 +17,7 @@ import io.tidemark.core.value.LogPosition;
 import io.tidemark.node.service.request.Problem;
 import io.tidemark.node.service.request.ProblemException;
 import io.tidemark.node.service.request.RequestContext;
+import io.tidemark.node.service.request.RunningRequest;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.locks.LockSupport;
@@ -131,6 +132,7 @@ public final class ClientCommands {
     if (!isFrequent(command)) {
       tryLocally(context, command);
     }
+    RunningRequest.beginChange();
     Proposal proposal =
         leaderTracker.isLost()
             ? new Proposal.Refused(

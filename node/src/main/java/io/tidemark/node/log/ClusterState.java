@@ -5,6 +5,7 @@ import io.tidemark.core.state.View;
 import io.tidemark.core.value.LogPosition;
 import io.tidemark.node.service.request.Problem;
 import io.tidemark.node.service.request.ProblemException;
+import io.tidemark.node.service.request.RunningRequest;
 import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Function;
@@ -20,6 +21,8 @@ import java.util.function.Supplier;
  *
  * <p>While the archive is in sync mode, a read also waits at the {@link ReadGate}, whether its
  * query returns or refuses. That includes local reads. {@link #ungated} makes an exception.
+ *
+ * <p>After either wait, the {@link RunningRequest} may be dropped.
  */
 public final class ClusterState {
   private static final int APPLY_POLLS_MAX = 10;
@@ -81,9 +84,9 @@ public final class ClusterState {
 
   /** Waits until local reads see everything that was committed before the call. */
   public void catchUp() {
-    Problem unconfirmed = quorumRead.confirm(leaderTracker.deadlineNanos());
-    if (unconfirmed != null) {
-      throw new ProblemException(unconfirmed);
+    Optional<Problem> unconfirmed = confirm();
+    if (unconfirmed.isPresent()) {
+      throw new ProblemException(unconfirmed.get());
     }
   }
 
@@ -103,7 +106,12 @@ public final class ClusterState {
 
   /** Like {@link #catchUp}, but returns false if there is no quorum. */
   public boolean tryCatchUp() {
-    return quorumRead.confirm(leaderTracker.deadlineNanos()) == null;
+    return confirm().isEmpty();
+  }
+
+  private Optional<Problem> confirm() {
+    return RunningRequest.waitFor(
+        () -> Optional.ofNullable(quorumRead.confirm(leaderTracker.deadlineNanos())));
   }
 
   /** Runs a query on what this node has applied, which may be stale. */

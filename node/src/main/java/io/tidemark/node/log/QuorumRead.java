@@ -26,7 +26,7 @@ public final class QuorumRead {
    * @return null once this node's state is current; otherwise why that could not be confirmed
    */
   public @Nullable Problem confirm(long deadlineNanos) {
-    String detail = "no leader is known";
+    String detail = null;
     while (!leaderTracker.isLost()) {
       long left = leaderTracker.millisUntil(deadlineNanos);
       if (left <= 0) {
@@ -43,6 +43,12 @@ public final class QuorumRead {
         detail = e.toString();
       }
       leaderTracker.ticker().park(RETRY_NANOS);
+    }
+    if (detail == null) {
+      detail =
+          log.leader() == null
+              ? "no leader is known"
+              : "the request's time was up before the leader could be asked";
     }
     return Problem.unavailable(
         Problem.Code.NO_QUORUM, "this node can't confirm that its state is current: " + detail);

@@ -9,6 +9,7 @@ import io.tidemark.core.state.View;
 import io.tidemark.node.service.request.Problem;
 import io.tidemark.node.service.request.ProblemException;
 import io.tidemark.node.service.request.RequestContext;
+import io.tidemark.node.service.request.RunningRequest;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
@@ -62,6 +63,12 @@ public final class ReadGate {
    * Waits until what this node has applied so far may be shown, or fails at the request deadline.
    */
   void await(Proposer proposer, LeaderTracker leaderTracker) {
+    if (!state.read(this::mayBeShown)) {
+      RunningRequest.waitFor(() -> awaitReply(proposer, leaderTracker));
+    }
+  }
+
+  private void awaitReply(Proposer proposer, LeaderTracker leaderTracker) {
     long deadline = leaderTracker.deadlineNanos();
     while (!state.read(this::mayBeShown)) {
       String detail;

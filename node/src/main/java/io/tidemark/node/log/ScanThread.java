@@ -3,6 +3,7 @@ package io.tidemark.node.log;
 import io.tidemark.node.service.request.Caller;
 import io.tidemark.node.service.request.Problem;
 import io.tidemark.node.service.request.ProblemException;
+import io.tidemark.node.service.request.RunningRequest;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -59,17 +60,20 @@ public final class ScanThread implements AutoCloseable {
    * can't begin in time. A scan that has begun runs to its end, so it must limit its own work.
    */
   public <T> T run(Caller caller, Supplier<T> scan) {
-    admit(caller);
-    try {
-      return runInTurn(scan, waitMax);
-    } finally {
-      leave(caller);
-    }
+    return RunningRequest.waitFor(
+        () -> {
+          admit(caller);
+          try {
+            return runInTurn(scan, waitMax, RunningRequest::requireClient);
+          } finally {
+            leave(caller);
+          }
+        });
   }
 
   /** Like {@link #run}, for the node's own scans, which requests can't crowd out. */
   public <T> T runOwn(Supplier<T> scan) {
-    return runInTurn(scan, OWN_WAIT_MAX);
+    return runInTurn(scan, OWN_WAIT_MAX, () -> {});
   }
 
   private synchronized void admit(Caller caller) {
@@ -93,7 +97,7 @@ public final class ScanThread implements AutoCloseable {
     admitted.remove(caller);
   }
 
-  private <T> T runInTurn(Supplier<T> scan, Duration wait) {
+  private <T> T runInTurn(Supplier<T> scan, Duration wait, Runnable afterWait) {
     try {
       if (!turn.tryAcquire(wait.toMillis(), TimeUnit.MILLISECONDS)) {
         throw overloaded("the search waited %d ms for others".formatted(wait.toMillis()));
@@ -103,6 +107,7 @@ public final class ScanThread implements AutoCloseable {
       throw new ProblemException(STOPPING);
     }
     try {
+      afterWait.run();
       return CompletableFuture.supplyAsync(scan, thread).join();
     } catch (RejectedExecutionException e) {
       throw new ProblemException(STOPPING);

@@ -37,7 +37,11 @@ import io.tidemark.node.service.IssueRequest.Source;
 import io.tidemark.node.service.IssuedIds;
 import io.tidemark.node.service.request.Problem;
 import io.tidemark.node.service.request.RequestContext;
+import io.tidemark.node.service.request.Requester;
+import io.tidemark.node.service.request.Requester.Work;
 import io.tidemark.node.service.request.Result;
+import io.tidemark.node.service.request.RunningRequest;
+import io.tidemark.node.service.request.Turns;
 import io.tidemark.period.Reset;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -46,6 +50,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -152,13 +157,19 @@ final class IssuingServiceTest {
 
   @Test
   void aBatchThatGetsNoTurnIsRefusedAndItsRetrySucceeds() {
-    SlowBatches batches = new SlowBatches(1, Duration.ZERO);
-    Result<String> printed = Result.of("ids");
+    IssueRequest batch = opaqueBatch(SequenceMode.RANGE);
+    Turns turns = new Turns(1, Duration.ZERO);
+    BlockingRunner runner =
+        task ->
+            CompletableFuture.completedFuture(
+                new RunningRequest(new Requester(Work.CHANGE, () -> false), turns, () -> 0, _ -> {})
+                    .run(task, Result::failure));
+    Supplier<Result<IssuedIds>> issue = () -> service.issue(batch, runner).join();
 
-    Result<String> second = batches.run(() -> batches.run(() -> printed));
+    Result<IssuedIds> second = runner.run(() -> RunningRequest.inTurn("other", issue)).join();
 
     assertEquals(Problem.Code.OVERLOADED, problem(second).code());
-    assertEquals(printed, batches.run(() -> printed));
+    assertEquals(batch.count(), issue.get().orThrow().ids().size());
   }
 
   @Test

@@ -3,12 +3,19 @@ package io.tidemark.node.log;
 import static io.tidemark.node.issue.TestingNode.problemOf;
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assertions.fail;
 
 import io.tidemark.core.state.View;
 import io.tidemark.core.value.FeatureLevel;
 import io.tidemark.node.config.Limit;
 import io.tidemark.node.issue.TestingNode;
 import io.tidemark.node.service.request.Problem;
+import io.tidemark.node.service.request.Requester;
+import io.tidemark.node.service.request.Requester.Work;
+import io.tidemark.node.service.request.RunningRequest;
+import io.tidemark.node.service.request.Turns;
 import org.junit.jupiter.api.Test;
 
 final class ClusterStateTest {
@@ -17,6 +24,28 @@ final class ClusterStateTest {
 
   private void requireRegister() {
     state.requireFeatureLevel(FeatureLevel.REGISTER, level -> "at " + level);
+  }
+
+  @Test
+  void aReadWhoseClientLeavesDuringTheQuorumRoundRunsNoQuery() {
+    Requester requester = new Requester(Work.READ, () -> node.log.readCount() > 0);
+    RunningRequest request = new RunningRequest(requester, new Turns(), () -> 0, _ -> {});
+
+    Problem dropped =
+        problemOf(() -> request.run(() -> state.read(_ -> fail("ran")), _ -> fail("too early")));
+
+    assertEquals(RunningRequest.ABANDONED, dropped);
+  }
+
+  @Test
+  void aReadThatStartsAfterItsDeadlineDoesNotBlameAMissingLeader() {
+    long deadline = node.leaderTracker.deadlineNanos();
+    node.ticker.advanceMillis(node.limits.get(Limit.REQUEST_MILLIS_MAX));
+    QuorumRead read = new QuorumRead(node.log, node.leaderTracker);
+
+    assertFalse(read.confirm(deadline).detail().contains("no leader"));
+    node.log.loseLeader();
+    assertTrue(read.confirm(deadline).detail().contains("no leader"));
   }
 
   @Test

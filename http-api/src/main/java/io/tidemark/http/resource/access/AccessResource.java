@@ -13,6 +13,7 @@ import io.swagger.v3.oas.annotations.tags.Tag;
 import io.tidemark.access.AccessKeyId;
 import io.tidemark.access.Permission;
 import io.tidemark.core.value.NamespaceName;
+import io.tidemark.http.annotation.Cost;
 import io.tidemark.http.annotation.Errors;
 import io.tidemark.http.annotation.Irreversible;
 import io.tidemark.http.annotation.PublicRoute;
@@ -45,6 +46,7 @@ final class AccessResource {
 
   /** Get the access mode. */
   @Get
+  @Cost(Cost.Size.SMALL)
   @RequiresPermission(Permission.ROOT)
   Access getAccess() {
     return Access.of(access().access());
@@ -52,6 +54,7 @@ final class AccessResource {
 
   /** Set the access mode. */
   @Put
+  @Cost(Cost.Size.SMALL)
   @RequiresPermission(Permission.ROOT)
   AccessChange setAccess(Exchange exchange, @Body AccessRequest body) {
     return AccessChange.of(access().setMode(exchange.context(), body.toMode()));
@@ -59,6 +62,7 @@ final class AccessResource {
 
   /** Check whether a key has a permission. */
   @Post("/check")
+  @Cost(Cost.Size.SMALL)
   @RequiresPermission(Permission.AUDIT)
   @Errors(Code.KEY_NOT_FOUND)
   Verdict checkAccess(Exchange exchange, @Body AccessCheck body) {
@@ -71,6 +75,7 @@ final class AccessResource {
 
   /** Get the path of the file that proves ownership of the node. */
   @Get("/proof")
+  @Cost(Cost.Size.SMALL)
   @PublicRoute
   Proof getProof() {
     return new Proof(access().proofFile().toString());
@@ -78,6 +83,7 @@ final class AccessResource {
 
   /** Create a new root key with proof of ownership. Revokes all other root keys. */
   @Post("/root-key")
+  @Cost(Cost.Size.SMALL)
   @PublicRoute
   @Status(HttpStatus.CREATED)
   @Errors(Code.CREDENTIALS_INVALID)

@@ -15,6 +15,7 @@ import io.swagger.v3.oas.annotations.tags.Tag;
 import io.tidemark.access.AccessKeyId;
 import io.tidemark.access.Permission;
 import io.tidemark.core.access.ApiKeyRecord;
+import io.tidemark.http.annotation.Cost;
 import io.tidemark.http.annotation.Errors;
 import io.tidemark.http.annotation.Irreversible;
 import io.tidemark.http.annotation.RequiresPermission;
@@ -60,6 +61,7 @@ final class ApiKeysResource {
    *     request examines 10,000 keys, so an empty page can have a next one
    */
   @Get
+  @Cost(Cost.Size.LARGE)
   @RequiresPermission(Permission.AUDIT)
   KeyPage listKeys(
       Exchange exchange,
@@ -88,6 +90,7 @@ final class ApiKeysResource {
 
   /** Create an API key. */
   @Post
+  @Cost(Cost.Size.SMALL)
   @RequiresPermission(Permission.KEYS)
   @Status(HttpStatus.CREATED)
   @Errors(Code.TENANT_NOT_FOUND)
@@ -106,6 +109,7 @@ final class ApiKeysResource {
 
   /** Get an API key's metadata. */
   @Get("/{id}")
+  @Cost(Cost.Size.SMALL)
   @RequiresPermission(Permission.AUDIT)
   @Errors(Code.KEY_NOT_FOUND)
   Key getKey(Exchange exchange, @PathVariable String id) {
@@ -118,6 +122,7 @@ final class ApiKeysResource {
    * @param dryRun whether to only check the request
    */
   @Delete("/{id}")
+  @Cost(Cost.Size.SMALL)
   @RequiresPermission(Permission.KEYS)
   @Errors({Code.KEY_NOT_FOUND, Code.LAST_ROOT_KEY})
   @Irreversible("a revoked key never works again")
@@ -135,6 +140,7 @@ final class ApiKeysResource {
    * @param dryRun whether to only check the request
    */
   @Post("/{id}/rotate")
+  @Cost(Cost.Size.SMALL)
   @RequiresPermission(Permission.KEYS)
   @Errors(Code.KEY_NOT_FOUND)
   @Irreversible("the former secret stops working after the overlap, or at once without one")

@@ -5,6 +5,7 @@ import io.micronaut.http.annotation.Controller;
 import io.micronaut.http.annotation.Get;
 import io.swagger.v3.oas.annotations.security.SecurityRequirement;
 import io.swagger.v3.oas.annotations.tags.Tag;
+import io.tidemark.http.annotation.Cost;
 import io.tidemark.http.annotation.Errors;
 import io.tidemark.http.annotation.PerTenant;
 import io.tidemark.http.annotation.PublicRoute;
@@ -37,6 +38,7 @@ final class CallerResource {
 
   /** Get the caller's identity and permissions. Needs neither a permission nor a quorum. */
   @Get("/v1/caller")
+  @Cost(Cost.Size.SMALL)
   @PublicRoute // Any valid credential may learn about itself.
   @PerTenant
   @SecurityRequirement(name = "bearer")

@@ -6,6 +6,7 @@ import io.micronaut.http.annotation.Get;
 import io.micronaut.http.annotation.QueryValue;
 import io.swagger.v3.oas.annotations.tags.Tag;
 import io.tidemark.access.Permission;
+import io.tidemark.http.annotation.Cost;
 import io.tidemark.http.annotation.RequiresPermission;
 import io.tidemark.http.api.access.NamedPrincipal;
 import io.tidemark.http.api.access.PrincipalList;
@@ -34,6 +35,7 @@ final class PrincipalsResource {
    * @param principal a principal, such as {@code key:4k2j9x0s7dq1mzbe}; repeat it for up to 100
    */
   @Get("/v1/principals")
+  @Cost(Cost.Size.SMALL)
   @RequiresPermission(
       value = Permission.READ,
       or = {Permission.ISSUE, Permission.MONITOR, Permission.BACKUP})

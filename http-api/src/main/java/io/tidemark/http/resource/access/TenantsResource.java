@@ -18,6 +18,7 @@ import io.swagger.v3.oas.annotations.tags.Tag;
 import io.tidemark.access.Permission;
 import io.tidemark.core.namespace.NamespaceRecord;
 import io.tidemark.core.value.TenantId;
+import io.tidemark.http.annotation.Cost;
 import io.tidemark.http.annotation.Errors;
 import io.tidemark.http.annotation.Irreversible;
 import io.tidemark.http.annotation.MayCreate;
@@ -65,6 +66,7 @@ final class TenantsResource {
    * @param state list only the tenants in this state; omit for the active and suspended ones
    */
   @Get
+  @Cost(Cost.Size.LARGE)
   @RequiresPermission(Permission.ROOT)
   TenantList listTenants(
       @QueryValue("page_size") @Min(1) @Max(1_000) @Nullable Integer pageSize,
@@ -92,6 +94,7 @@ final class TenantsResource {
    * @param includeDeleted whether to also find a tenant that is deleted or purged
    */
   @Get("/{tenant}")
+  @Cost(Cost.Size.SMALL)
   @RequiresPermission(Permission.ROOT)
   @Errors(Code.TENANT_NOT_FOUND)
   Tenant getTenant(
@@ -102,6 +105,7 @@ final class TenantsResource {
 
   /** Create a tenant or change its quotas. */
   @Put("/{tenant}")
+  @Cost(Cost.Size.SMALL)
   @RequiresPermission(Permission.ROOT)
   @MayCreate
   @RequestBody(content = @Content(schema = @Schema(implementation = TenantRequest.class)))
@@ -120,6 +124,7 @@ final class TenantsResource {
    * @param dryRun whether to only check the request
    */
   @Delete("/{tenant}")
+  @Cost(Cost.Size.LARGE)
   @RequiresPermission(Permission.ROOT)
   @Errors({Code.TENANT_NOT_FOUND, Code.TENANT_IN_USE})
   @Irreversible(
@@ -141,6 +146,7 @@ final class TenantsResource {
    * transactions can finish.
    */
   @Post("/{tenant}/suspend")
+  @Cost(Cost.Size.SMALL)
   @RequiresPermission(Permission.ROOT)
   @EmptyBody
   @Errors({Code.TENANT_NOT_FOUND, Code.TENANT_IN_USE, Code.UNKNOWN_FEATURE})
@@ -150,6 +156,7 @@ final class TenantsResource {
 
   /** Resume a suspended tenant. */
   @Post("/{tenant}/resume")
+  @Cost(Cost.Size.SMALL)
   @RequiresPermission(Permission.ROOT)
   @EmptyBody
   @Errors({Code.TENANT_NOT_FOUND, Code.UNKNOWN_FEATURE})
@@ -163,6 +170,7 @@ final class TenantsResource {
    * <p>It is active again, without keys, token issuers or destinations.
    */
   @Post("/{tenant}/undelete")
+  @Cost(Cost.Size.LARGE)
   @RequiresPermission(Permission.ROOT)
   @EmptyBody
   @Errors({Code.TENANT_NOT_FOUND, Code.TENANT_IN_USE, Code.LIMIT_REACHED, Code.UNKNOWN_FEATURE})
@@ -182,6 +190,7 @@ final class TenantsResource {
    * @param dryRun whether to only check the request
    */
   @Post("/{tenant}/purge")
+  @Cost(Cost.Size.LARGE)
   @RequiresPermission(Permission.ROOT)
   @EmptyBody
   @Errors({Code.TENANT_NOT_FOUND, Code.TENANT_IN_USE, Code.LIMIT_REACHED, Code.UNKNOWN_FEATURE})

@@ -13,6 +13,7 @@ import io.swagger.v3.oas.annotations.parameters.RequestBody;
 import io.swagger.v3.oas.annotations.tags.Tag;
 import io.tidemark.access.Permission;
 import io.tidemark.core.access.TokenIssuerName;
+import io.tidemark.http.annotation.Cost;
 import io.tidemark.http.annotation.Errors;
 import io.tidemark.http.annotation.RequiresPermission;
 import io.tidemark.http.api.Deleted;
@@ -44,6 +45,7 @@ final class TokenIssuersResource {
 
   /** List trusted token issuers. */
   @Get
+  @Cost(Cost.Size.LARGE)
   @RequiresPermission(Permission.ROOT)
   TokenIssuerList listTokenIssuers() {
     return new TokenIssuerList(
@@ -52,6 +54,7 @@ final class TokenIssuersResource {
 
   /** Get a token issuer. */
   @Get("/{issuer}")
+  @Cost(Cost.Size.SMALL)
   @RequiresPermission(Permission.ROOT)
   @Errors(Code.TOKEN_ISSUER_NOT_FOUND)
   TokenIssuerResponse getTokenIssuer(@PathVariable String issuer) {
@@ -67,6 +70,7 @@ final class TokenIssuersResource {
 
   /** Trust an external token issuer. */
   @Put("/{issuer}")
+  @Cost(Cost.Size.SMALL)
   @RequiresPermission(Permission.ROOT)
   @Errors({
     Code.ISSUER_KEYS_MISSING,
@@ -98,6 +102,7 @@ final class TokenIssuersResource {
 
   /** Stop trusting a token issuer. */
   @Delete("/{issuer}")
+  @Cost(Cost.Size.SMALL)
   @RequiresPermission(Permission.ROOT)
   @Errors(Code.TOKEN_ISSUER_NOT_FOUND)
   Deleted deleteTokenIssuer(Exchange exchange, @PathVariable String issuer) {

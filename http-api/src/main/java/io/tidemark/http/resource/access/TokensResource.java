@@ -10,6 +10,7 @@ import io.micronaut.http.annotation.Post;
 import io.micronaut.http.annotation.Status;
 import io.swagger.v3.oas.annotations.security.SecurityRequirement;
 import io.swagger.v3.oas.annotations.tags.Tag;
+import io.tidemark.http.annotation.Cost;
 import io.tidemark.http.annotation.Errors;
 import io.tidemark.http.annotation.PublicRoute;
 import io.tidemark.http.api.access.KeySet;
@@ -41,6 +42,7 @@ final class TokensResource {
 
   /** Exchange an API key for a short-lived JWT. */
   @Post("/v1/tokens")
+  @Cost(Cost.Size.SMALL)
   @PublicRoute // The service accepts any valid key, because the token grants no more than the key.
   @SecurityRequirement(name = "bearer")
   @Status(HttpStatus.CREATED)
@@ -59,6 +61,7 @@ final class TokensResource {
 
   /** Get the public keys that verify tokens. */
   @Get("/.well-known/jwks.json")
+  @Cost(Cost.Size.SMALL)
   @PublicRoute
   KeySet getPublicKeys() {
     return KeySet.of(services.open().tokens().publicKeys());

@@ -8,6 +8,7 @@ import io.micronaut.http.annotation.QueryValue;
 import io.swagger.v3.oas.annotations.tags.Tag;
 import io.tidemark.access.Permission;
 import io.tidemark.core.value.TenantId;
+import io.tidemark.http.annotation.Cost;
 import io.tidemark.http.annotation.Errors;
 import io.tidemark.http.annotation.RequiresPermission;
 import io.tidemark.http.api.access.TenantUsage;
@@ -47,6 +48,7 @@ final class UsageResource {
    * @param includeDeleted whether to also find a tenant that is deleted
    */
   @Get("/tenants/{tenant}/usage")
+  @Cost(Cost.Size.LARGE)
   @RequiresPermission(Permission.AUDIT)
   @Errors({Code.TENANT_NOT_FOUND, Code.UNKNOWN_FEATURE})
   TenantUsage getTenantUsage(
@@ -72,6 +74,7 @@ final class UsageResource {
    * @param pageToken {@code next_page_token} of the previous page; omit for the first page
    */
   @Get("/usage")
+  @Cost(Cost.Size.LARGE)
   @RequiresPermission(Permission.CLUSTER_AUDIT)
   @Errors(Code.UNKNOWN_FEATURE)
   UsagePage listUsage(

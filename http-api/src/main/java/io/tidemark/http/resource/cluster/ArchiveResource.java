@@ -8,6 +8,7 @@ import io.micronaut.http.annotation.Post;
 import io.swagger.v3.oas.annotations.tags.Tag;
 import io.tidemark.access.Permission;
 import io.tidemark.core.archive.ArchiveMode;
+import io.tidemark.http.annotation.Cost;
 import io.tidemark.http.annotation.Errors;
 import io.tidemark.http.annotation.RequiresPermission;
 import io.tidemark.http.api.archive.ArchiveModeRequest;
@@ -33,6 +34,7 @@ final class ArchiveResource {
 
   /** Show the archive's mode, its lag and its last base backup. */
   @Get
+  @Cost(Cost.Size.SMALL)
   @RequiresPermission(Permission.MONITOR)
   ArchiveReport getArchive() {
     return ArchiveReport.of(archive().status());
@@ -43,6 +45,7 @@ final class ArchiveResource {
    * the request until it is restorable in the requested mode.
    */
   @Post("/enable")
+  @Cost(Cost.Size.SMALL)
   @RequiresPermission(Permission.OPERATE)
   @Errors({Code.UNKNOWN_FEATURE, Code.ARCHIVE_CONFLICT, Code.PRECONDITION_FAILED})
   ArchiveReport enableArchive(Exchange exchange, @Body EnableArchiveRequest request) {
@@ -52,6 +55,7 @@ final class ArchiveResource {
 
   /** Change the archive's mode. Leaving sync mode is pending until the archive knows of it. */
   @Post("/mode")
+  @Cost(Cost.Size.SMALL)
   @RequiresPermission(Permission.OPERATE)
   @Errors({Code.ARCHIVE_CONFLICT, Code.PRECONDITION_FAILED})
   ArchiveReport setArchiveMode(Exchange exchange, @Body ArchiveModeRequest request) {
@@ -63,6 +67,7 @@ final class ArchiveResource {
    * Disable the archive, and keep its objects. The change is pending until the archive knows of it.
    */
   @Post("/disable")
+  @Cost(Cost.Size.SMALL)
   @RequiresPermission(Permission.OPERATE)
   ArchiveReport disableArchive(Exchange exchange, @Body DisableArchiveRequest request) {
     return change(exchange, ArchiveMode.OFF, request.force());

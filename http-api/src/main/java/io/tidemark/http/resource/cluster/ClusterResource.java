@@ -5,6 +5,7 @@ import io.micronaut.http.annotation.Controller;
 import io.micronaut.http.annotation.Get;
 import io.swagger.v3.oas.annotations.tags.Tag;
 import io.tidemark.access.Permission;
+import io.tidemark.http.annotation.Cost;
 import io.tidemark.http.annotation.RequiresPermission;
 import io.tidemark.http.api.cluster.Cluster;
 import io.tidemark.http.api.cluster.EncryptionStatus;
@@ -39,6 +40,7 @@ final class ClusterResource {
 
   /** Get the status of the cluster and its members. */
   @Get("/v1/cluster")
+  @Cost(Cost.Size.SMALL)
   @RequiresPermission(Permission.MONITOR)
   Cluster getCluster() {
     return Cluster.of(node.overview());
@@ -46,6 +48,7 @@ final class ClusterResource {
 
   /** Get what is wrong with the cluster and what to do about it. Needs no quorum. */
   @Get("/v1/cluster/findings")
+  @Cost(Cost.Size.SMALL)
   @RequiresPermission(Permission.MONITOR)
   Findings getFindings(Exchange exchange) {
     RequestContext context = exchange.context();
@@ -72,6 +75,7 @@ final class ClusterResource {
 
   /** Get each node's counters of issued IDs and their latency. Needs no quorum. */
   @Get("/v1/cluster/traffic")
+  @Cost(Cost.Size.SMALL)
   @RequiresPermission(Permission.MONITOR)
   Traffic getTraffic() {
     return Traffic.of(wall.instant(), node.traffic());

@@ -9,6 +9,7 @@ import io.swagger.v3.oas.annotations.media.Schema;
 import io.swagger.v3.oas.annotations.responses.ApiResponse;
 import io.swagger.v3.oas.annotations.tags.Tag;
 import io.tidemark.access.Permission;
+import io.tidemark.http.annotation.Cost;
 import io.tidemark.http.annotation.RequiresPermission;
 import io.tidemark.http.api.cluster.Configuration;
 import io.tidemark.http.edge.Exchange;
@@ -32,6 +33,7 @@ final class DebugResource {
 
   /** Get the node's settings. */
   @Get("/config")
+  @Cost(Cost.Size.SMALL)
   @RequiresPermission(Permission.OPERATE)
   Configuration getConfiguration() {
     return new Configuration(diagnostics.configuration());
@@ -39,6 +41,7 @@ final class DebugResource {
 
   /** Get a thread dump. */
   @Get("/threads")
+  @Cost(Cost.Size.SMALL)
   @RequiresPermission(Permission.OPERATE)
   @ApiResponse(
       responseCode = "200",
@@ -50,6 +53,7 @@ final class DebugResource {
 
   /** Get the last lines of the node's log. */
   @Get("/log")
+  @Cost(Cost.Size.SMALL)
   @RequiresPermission(Permission.OPERATE)
   @ApiResponse(
       responseCode = "200",

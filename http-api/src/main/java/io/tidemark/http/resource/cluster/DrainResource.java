@@ -8,6 +8,7 @@ import io.micronaut.http.annotation.Post;
 import io.swagger.v3.oas.annotations.tags.Tag;
 import io.tidemark.access.Permission;
 import io.tidemark.core.value.NodeName;
+import io.tidemark.http.annotation.Cost;
 import io.tidemark.http.annotation.Errors;
 import io.tidemark.http.annotation.RequiresPermission;
 import io.tidemark.http.api.cluster.DrainRequest;
@@ -33,6 +34,7 @@ final class DrainResource {
 
   /** Drain a member. */
   @Post("/drain")
+  @Cost(Cost.Size.SMALL)
   @RequiresPermission(Permission.OPERATE)
   @Errors({Code.MEMBER_NOT_FOUND, Code.LAST_SERVING_MEMBER})
   DrainState drainMember(@PathVariable String name, @Body DrainRequest body) {
@@ -41,6 +43,7 @@ final class DrainResource {
 
   /** Return a drained member to service. */
   @Post("/undrain")
+  @Cost(Cost.Size.SMALL)
   @RequiresPermission(Permission.OPERATE)
   @EmptyBody
   @Errors(Code.MEMBER_NOT_FOUND)

@@ -7,6 +7,7 @@ import io.micronaut.http.annotation.Get;
 import io.micronaut.http.annotation.Post;
 import io.swagger.v3.oas.annotations.tags.Tag;
 import io.tidemark.access.Permission;
+import io.tidemark.http.annotation.Cost;
 import io.tidemark.http.annotation.Errors;
 import io.tidemark.http.annotation.Irreversible;
 import io.tidemark.http.annotation.RequiresPermission;
@@ -32,6 +33,7 @@ final class EncryptionResource {
 
   /** Show the encryption keys, and how far each member's files use them. */
   @Get
+  @Cost(Cost.Size.SMALL)
   @RequiresPermission(Permission.MONITOR)
   EncryptionStatus getEncryption() {
     return EncryptionStatus.of(services.open().encryption().status());
@@ -39,6 +41,7 @@ final class EncryptionResource {
 
   /** Enable encryption at rest. The members then encrypt their files in the background. */
   @Post("/enable")
+  @Cost(Cost.Size.SMALL)
   @RequiresPermission(Permission.OPERATE)
   @EmptyBody
   @Errors({Code.UNKNOWN_FEATURE, Code.MEMBER_NOT_READY, Code.MEMBER_UNFIT})
@@ -49,6 +52,7 @@ final class EncryptionResource {
 
   /** Rotate the master key or the data key. The members then replace files in the background. */
   @Post("/rotate")
+  @Cost(Cost.Size.SMALL)
   @RequiresPermission(Permission.OPERATE)
   @Errors({
     Code.UNKNOWN_FEATURE,

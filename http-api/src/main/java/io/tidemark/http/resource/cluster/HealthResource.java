@@ -10,6 +10,7 @@ import io.swagger.v3.oas.annotations.media.Content;
 import io.swagger.v3.oas.annotations.media.Schema;
 import io.swagger.v3.oas.annotations.responses.ApiResponse;
 import io.swagger.v3.oas.annotations.tags.Tag;
+import io.tidemark.http.annotation.Cost;
 import io.tidemark.http.annotation.PublicRoute;
 import io.tidemark.http.api.cluster.Health;
 import io.tidemark.node.NodeServices;
@@ -39,6 +40,7 @@ final class HealthResource {
 
   /** Check liveness and readiness. */
   @Get
+  @Cost(Cost.Size.SMALL)
   @NonBlocking
   HttpResponse<Health> getHealth() {
     return respond(node.health(), health -> health.live() && health.ready());
@@ -46,6 +48,7 @@ final class HealthResource {
 
   /** Check whether the process is live. */
   @Get("/liveness")
+  @Cost(Cost.Size.SMALL)
   @NonBlocking
   HttpResponse<Health> getLiveness() {
     return respond(node.health(), ClusterObservation.Health::live);
@@ -53,6 +56,7 @@ final class HealthResource {
 
   /** Check whether the node can issue IDs. */
   @Get("/readiness")
+  @Cost(Cost.Size.SMALL)
   @NonBlocking
   HttpResponse<Health> getReadiness() {
     return respond(node.health(), ClusterObservation.Health::ready);
@@ -60,6 +64,7 @@ final class HealthResource {
 
   /** Check whether the node can issue the IDs that it holds, even without a majority. */
   @Get("/issuing")
+  @Cost(Cost.Size.SMALL)
   @NonBlocking
   HttpResponse<Health> getIssuing() {
     return respond(node.issuingHealth(), ClusterObservation.Health::ready);

@@ -11,6 +11,7 @@ import io.micronaut.http.annotation.Patch;
 import io.swagger.v3.oas.annotations.tags.Tag;
 import io.tidemark.access.Permission;
 import io.tidemark.core.limit.LimitCommand;
+import io.tidemark.http.annotation.Cost;
 import io.tidemark.http.annotation.Errors;
 import io.tidemark.http.annotation.RequiresPermission;
 import io.tidemark.http.api.cluster.LimitsReport;
@@ -32,6 +33,7 @@ final class LimitsResource {
 
   /** Get the limits of documents, tenants and all other capped tables, and their use. */
   @Get
+  @Cost(Cost.Size.SMALL)
   @RequiresPermission(Permission.MONITOR)
   LimitsReport getLimits() {
     return LimitsReport.of(services.open().limits().get());
@@ -39,6 +41,7 @@ final class LimitsResource {
 
   /** Change the limits of documents, transactions or idempotency records. */
   @Patch
+  @Cost(Cost.Size.SMALL)
   @RequiresPermission(Permission.OPERATE)
   @Errors(Code.UNKNOWN_FEATURE)
   LimitsReport setLimits(Exchange exchange, @Body LimitsRequest body) {

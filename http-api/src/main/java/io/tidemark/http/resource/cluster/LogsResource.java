@@ -10,6 +10,7 @@ import io.swagger.v3.oas.annotations.media.Schema;
 import io.swagger.v3.oas.annotations.responses.ApiResponse;
 import io.swagger.v3.oas.annotations.tags.Tag;
 import io.tidemark.access.Permission;
+import io.tidemark.http.annotation.Cost;
 import io.tidemark.http.annotation.RequiresPermission;
 import io.tidemark.http.api.cluster.LoggedRequest;
 import io.tidemark.http.edge.Exchange;
@@ -78,6 +79,7 @@ final class LogsResource {
    * @param limit the maximum number of items to return
    */
   @Get("/logs")
+  @Cost(Cost.Size.LARGE)
   @RequiresPermission(Permission.OPERATE)
   @ApiResponse(
       responseCode = "200",

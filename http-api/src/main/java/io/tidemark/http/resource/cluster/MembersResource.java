@@ -16,6 +16,7 @@ import io.swagger.v3.oas.annotations.responses.ApiResponse;
 import io.swagger.v3.oas.annotations.tags.Tag;
 import io.tidemark.access.Permission;
 import io.tidemark.core.value.NodeName;
+import io.tidemark.http.annotation.Cost;
 import io.tidemark.http.annotation.Errors;
 import io.tidemark.http.annotation.RequiresPermission;
 import io.tidemark.http.api.cluster.AddRequest;
@@ -62,6 +63,7 @@ final class MembersResource {
 
   /** Add a node that is waiting to join. */
   @Post
+  @Cost(Cost.Size.SMALL)
   @RequiresPermission(Permission.OPERATE)
   HttpResponse<MemberChangeResponse> addMember(
       @Body AddRequest body,
@@ -76,6 +78,7 @@ final class MembersResource {
 
   /** Promote a listener to voter. */
   @Post("/{name}/promote")
+  @Cost(Cost.Size.SMALL)
   @RequiresPermission(Permission.OPERATE)
   @EmptyBody
   HttpResponse<MemberChangeResponse> promoteMember(
@@ -89,6 +92,7 @@ final class MembersResource {
 
   /** Replace a voter with another node. */
   @Post("/{name}/replace")
+  @Cost(Cost.Size.SMALL)
   @RequiresPermission(Permission.OPERATE)
   HttpResponse<MemberChangeResponse> replaceMember(
       @PathVariable String name,
@@ -104,6 +108,7 @@ final class MembersResource {
 
   /** Remove a member. */
   @Delete("/{name}")
+  @Cost(Cost.Size.SMALL)
   @RequiresPermission(Permission.OPERATE)
   HttpResponse<MemberChangeResponse> removeMember(
       @PathVariable String name,

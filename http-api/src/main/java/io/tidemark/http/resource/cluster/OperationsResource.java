@@ -7,6 +7,7 @@ import io.micronaut.http.annotation.Post;
 import io.swagger.v3.oas.annotations.tags.Tag;
 import io.tidemark.access.Permission;
 import io.tidemark.core.value.NodeName;
+import io.tidemark.http.annotation.Cost;
 import io.tidemark.http.annotation.Errors;
 import io.tidemark.http.annotation.RequiresPermission;
 import io.tidemark.http.api.cluster.CommittedEntry;
@@ -31,6 +32,7 @@ final class OperationsResource {
 
   /** Commit a no-op log entry. */
   @Post("/commit")
+  @Cost(Cost.Size.SMALL)
   @RequiresPermission(Permission.MONITOR)
   @EmptyBody
   CommittedEntry commitEntry(Exchange exchange) {
@@ -39,6 +41,7 @@ final class OperationsResource {
 
   /** Transfer leadership to another voter. */
   @Post("/transfer-leader")
+  @Cost(Cost.Size.SMALL)
   @RequiresPermission(Permission.OPERATE)
   @Errors({Code.MEMBER_NOT_FOUND, Code.MEMBER_UNFIT})
   Transfer transferLeader(@Body TransferRequest body) {

@@ -10,6 +10,7 @@ import io.swagger.v3.oas.annotations.media.Schema;
 import io.swagger.v3.oas.annotations.responses.ApiResponse;
 import io.swagger.v3.oas.annotations.tags.Tag;
 import io.tidemark.access.Permission;
+import io.tidemark.http.annotation.Cost;
 import io.tidemark.http.annotation.RequiresPermission;
 import io.tidemark.http.api.cluster.Version;
 import io.tidemark.http.edge.Exchange;
@@ -35,6 +36,7 @@ final class ProcessResource {
 
   /** Get Prometheus metrics. */
   @Get("/metrics")
+  @Cost(Cost.Size.SMALL)
   @RequiresPermission(Permission.MONITOR)
   @ApiResponse(
       responseCode = "200",
@@ -45,6 +47,7 @@ final class ProcessResource {
 
   /** Get the node's version. */
   @Get("/version")
+  @Cost(Cost.Size.SMALL)
   @RequiresPermission(Permission.MONITOR)
   Version getVersion() {
     return new Version(release.version(), release.build(), Runtime.version().toString());

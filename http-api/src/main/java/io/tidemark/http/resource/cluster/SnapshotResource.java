@@ -13,6 +13,7 @@ import io.swagger.v3.oas.annotations.responses.ApiResponse;
 import io.swagger.v3.oas.annotations.tags.Tag;
 import io.tidemark.access.Permission;
 import io.tidemark.core.value.NodeName;
+import io.tidemark.http.annotation.Cost;
 import io.tidemark.http.annotation.Errors;
 import io.tidemark.http.annotation.RequiresPermission;
 import io.tidemark.http.api.cluster.Snapshot;
@@ -48,6 +49,7 @@ final class SnapshotResource {
    * @param plaintext Whether an encrypted cluster sends the snapshot without encryption.
    */
   @Get(uri = "/v1/cluster/snapshot", headRoute = false)
+  @Cost(Cost.Size.QUEUED)
   @RequiresPermission(Permission.BACKUP)
   @ApiResponse(
       responseCode = "200",
@@ -65,6 +67,7 @@ final class SnapshotResource {
 
   /** Make a member take a local snapshot. */
   @Post("/v1/cluster/members/{name}/snapshot")
+  @Cost(Cost.Size.SMALL)
   @RequiresPermission(Permission.OPERATE)
   @EmptyBody
   @Errors({Code.MEMBER_NOT_FOUND, Code.SNAPSHOT_RUNNING, Code.SNAPSHOT_FAILED})

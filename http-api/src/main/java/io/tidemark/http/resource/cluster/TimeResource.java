@@ -9,6 +9,7 @@ import io.micronaut.http.annotation.Post;
 import io.swagger.v3.oas.annotations.tags.Tag;
 import io.tidemark.access.Permission;
 import io.tidemark.core.time.TimeCommand;
+import io.tidemark.http.annotation.Cost;
 import io.tidemark.http.annotation.Errors;
 import io.tidemark.http.annotation.Irreversible;
 import io.tidemark.http.annotation.RequiresPermission;
@@ -32,6 +33,7 @@ final class TimeResource {
 
   /** Get replicated time, its step limit and any held step. */
   @Get
+  @Cost(Cost.Size.SMALL)
   @RequiresPermission(Permission.MONITOR)
   ClusterTime getClusterTime() {
     return ClusterTime.of(services.open().time().get());
@@ -39,6 +41,7 @@ final class TimeResource {
 
   /** Change the step limit of replicated time. */
   @Patch
+  @Cost(Cost.Size.SMALL)
   @RequiresPermission(Permission.OPERATE)
   @Errors({Code.UNKNOWN_FEATURE, Code.TIME_HELD})
   ClusterTime setTimeStepLimit(Exchange exchange, @Body StepLimitRequest body) {
@@ -47,6 +50,7 @@ final class TimeResource {
 
   /** Accept a held step of replicated time. This can't be undone. */
   @Post("/accept")
+  @Cost(Cost.Size.SMALL)
   @RequiresPermission(Permission.OPERATE)
   @Errors({Code.UNKNOWN_FEATURE, Code.PRECONDITION_FAILED})
   @Irreversible("replicated time never moves back")

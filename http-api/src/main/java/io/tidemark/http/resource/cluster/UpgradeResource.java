@@ -6,6 +6,7 @@ import io.micronaut.http.annotation.Get;
 import io.micronaut.http.annotation.Post;
 import io.swagger.v3.oas.annotations.tags.Tag;
 import io.tidemark.access.Permission;
+import io.tidemark.http.annotation.Cost;
 import io.tidemark.http.annotation.Errors;
 import io.tidemark.http.annotation.Irreversible;
 import io.tidemark.http.annotation.RequiresPermission;
@@ -29,6 +30,7 @@ final class UpgradeResource {
 
   /** Show the feature level and each member's version. */
   @Get
+  @Cost(Cost.Size.SMALL)
   @RequiresPermission(Permission.MONITOR)
   Upgrade getUpgrade() {
     return Upgrade.of(services.open().upgrades().progress());
@@ -36,6 +38,7 @@ final class UpgradeResource {
 
   /** Finish an upgrade. This raises the feature level, after which a rollback is impossible. */
   @Post("/finish")
+  @Cost(Cost.Size.SMALL)
   @RequiresPermission(Permission.OPERATE)
   @EmptyBody
   @Errors(Code.MEMBER_UNFIT)

@@ -14,6 +14,7 @@ import io.swagger.v3.oas.annotations.responses.ApiResponse;
 import io.swagger.v3.oas.annotations.tags.Tag;
 import io.tidemark.access.Permission;
 import io.tidemark.core.value.NamespaceName;
+import io.tidemark.http.annotation.Cost;
 import io.tidemark.http.annotation.Errors;
 import io.tidemark.http.annotation.Irreversible;
 import io.tidemark.http.annotation.RequiresPermission;
@@ -29,6 +30,7 @@ import io.tidemark.http.problem.HttpProblems;
 import io.tidemark.http.resource.Services;
 import io.tidemark.node.register.document.DocumentService;
 import io.tidemark.node.service.request.Problem.Code;
+import io.tidemark.node.service.request.RunningRequest;
 import jakarta.validation.constraints.Max;
 import jakarta.validation.constraints.Min;
 import java.util.List;
@@ -65,6 +67,7 @@ final class DocumentsResource {
    * @param pageToken {@code next_page_token} of the previous page; omit for the first page
    */
   @Get("/{name}/documents")
+  @Cost(Cost.Size.LARGE)
   @RequiresPermission(Permission.READ)
   @ApiResponse(
       responseCode = "200",
@@ -133,7 +136,8 @@ final class DocumentsResource {
     return responses.stream(
         exchange,
         CsvRequests.CONTENT_TYPE,
-        new DocumentExport(CsvTable.documents(format), first, pages, System::nanoTime));
+        new DocumentExport(
+            CsvTable.documents(format), first, RunningRequest.continuing(pages), System::nanoTime));
   }
 
   /**
@@ -144,6 +148,7 @@ final class DocumentsResource {
    *     also needs the permission {@code read}
    */
   @Post("/{name}/documents/cancel")
+  @Cost(Cost.Size.SMALL)
   @RequiresPermission(Permission.ISSUE)
   @Errors({
     Code.NAMESPACE_NOT_FOUND,

@@ -11,6 +11,7 @@ import io.swagger.v3.oas.annotations.parameters.RequestBody;
 import io.swagger.v3.oas.annotations.tags.Tag;
 import io.tidemark.access.Permission;
 import io.tidemark.core.value.NamespaceName;
+import io.tidemark.http.annotation.Cost;
 import io.tidemark.http.annotation.Errors;
 import io.tidemark.http.annotation.RequiresPermission;
 import io.tidemark.http.api.file.FileImportReport;
@@ -96,6 +97,7 @@ final class FilesResource {
    * @param dryRun whether to only check the file
    */
   @Post("/{name}/documents/import-file")
+  @Cost(Cost.Size.QUEUED)
   @RequiresPermission(Permission.MANAGE)
   @RequestBody(
       description = "The file.",
@@ -179,6 +181,7 @@ final class FilesResource {
    * @param to the last document date, inclusive
    */
   @Post("/{name}/documents/reconcile")
+  @Cost(Cost.Size.QUEUED)
   @RequiresPermission(Permission.READ)
   @RequestBody(
       description = "The file.",

@@ -14,6 +14,7 @@ import io.swagger.v3.oas.annotations.responses.ApiResponse;
 import io.swagger.v3.oas.annotations.tags.Tag;
 import io.tidemark.access.Permission;
 import io.tidemark.core.value.NamespaceName;
+import io.tidemark.http.annotation.Cost;
 import io.tidemark.http.annotation.Errors;
 import io.tidemark.http.annotation.RequiresPermission;
 import io.tidemark.http.api.namespace.ExplainRequest;
@@ -70,6 +71,7 @@ final class GapsResource {
    * @param pageToken {@code next_page_token} of the previous page; omit for the first page
    */
   @Get("/{name}/gaps")
+  @Cost(Cost.Size.LARGE)
   @RequiresPermission(Permission.READ)
   @ApiResponse(
       responseCode = "200",
@@ -116,6 +118,7 @@ final class GapsResource {
 
   /** Give a reason for skipped numbers. Repeatable; the numbers can still be imported. */
   @Post("/{name}/gaps/explain")
+  @Cost(Cost.Size.LARGE)
   @RequiresPermission(Permission.MANAGE)
   @Errors({
     Code.NAMESPACE_NOT_FOUND,

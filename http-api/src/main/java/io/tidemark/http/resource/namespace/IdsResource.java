@@ -11,6 +11,7 @@ import io.swagger.v3.oas.annotations.enums.ParameterIn;
 import io.swagger.v3.oas.annotations.tags.Tag;
 import io.tidemark.access.Permission;
 import io.tidemark.core.value.NamespaceName;
+import io.tidemark.http.annotation.Cost;
 import io.tidemark.http.annotation.Errors;
 import io.tidemark.http.annotation.RequiresPermission;
 import io.tidemark.http.api.id.DecodeRequest;
@@ -45,6 +46,7 @@ final class IdsResource {
    * @param namespace the namespace that issued the ID
    */
   @Get("/{+id}")
+  @Cost(Cost.Size.LARGE)
   @RequiresPermission(Permission.READ)
   @Parameter(name = "id", in = ParameterIn.PATH, description = "the ID, which may have slashes")
   @Errors({Code.NAMESPACE_NOT_FOUND, Code.ID_INVALID})
@@ -55,6 +57,7 @@ final class IdsResource {
 
   /** Decode an ID that can't be sent in a path. */
   @Post("/decode")
+  @Cost(Cost.Size.LARGE)
   @RequiresPermission(Permission.READ)
   @Errors({Code.NAMESPACE_NOT_FOUND, Code.ID_INVALID})
   DecodedId decodeId(Exchange exchange, @Body DecodeRequest body) {

@@ -8,6 +8,7 @@ import io.micronaut.http.annotation.Post;
 import io.swagger.v3.oas.annotations.tags.Tag;
 import io.tidemark.access.Permission;
 import io.tidemark.core.value.NamespaceName;
+import io.tidemark.http.annotation.Cost;
 import io.tidemark.http.annotation.Errors;
 import io.tidemark.http.annotation.RequiresPermission;
 import io.tidemark.http.api.namespace.ImportRequest;
@@ -34,6 +35,7 @@ final class ImportResource {
 
   /** Import documents that another system numbered. Atomic, and safe to repeat. */
   @Post("/{name}/documents/import")
+  @Cost(Cost.Size.LARGE)
   @RequiresPermission(Permission.MANAGE)
   @Errors({
     Code.NAMESPACE_NOT_FOUND,

@@ -8,6 +8,7 @@ import io.micronaut.http.annotation.QueryValue;
 import io.swagger.v3.oas.annotations.tags.Tag;
 import io.tidemark.access.Permission;
 import io.tidemark.core.value.NamespaceName;
+import io.tidemark.http.annotation.Cost;
 import io.tidemark.http.annotation.Errors;
 import io.tidemark.http.annotation.RequiresPermission;
 import io.tidemark.http.api.namespace.PeriodPage;
@@ -42,6 +43,7 @@ final class LinesResource {
    * @param pageToken {@code next_page_token} of the previous page; omit for the first page
    */
   @Get("/{name}/series")
+  @Cost(Cost.Size.LARGE)
   @RequiresPermission(Permission.READ)
   @Errors({Code.NAMESPACE_NOT_FOUND, Code.PAGE_TOKEN_INVALID})
   SeriesPage listSeries(
@@ -63,6 +65,7 @@ final class LinesResource {
    * @param pageToken {@code next_page_token} of the previous page; omit for the first page
    */
   @Get("/{name}/periods")
+  @Cost(Cost.Size.LARGE)
   @RequiresPermission(Permission.READ)
   @Errors({Code.NAMESPACE_NOT_FOUND, Code.SERIES_INVALID, Code.PAGE_TOKEN_INVALID})
   PeriodPage listPeriods(

@@ -14,6 +14,7 @@ import io.swagger.v3.oas.annotations.enums.ParameterIn;
 import io.swagger.v3.oas.annotations.tags.Tag;
 import io.tidemark.access.Permission;
 import io.tidemark.core.value.NamespaceName;
+import io.tidemark.http.annotation.Cost;
 import io.tidemark.http.annotation.Errors;
 import io.tidemark.http.annotation.Irreversible;
 import io.tidemark.http.annotation.MayReplay;
@@ -56,6 +57,7 @@ final class MarksResource {
 
   /** Get a namespace's counter. Issuer nodes call this for their Redis port. */
   @Get("/{name}/counter")
+  @Cost(Cost.Size.SMALL)
   @RequiresPermission(value = Permission.READ, or = Permission.ISSUE)
   @Errors(Code.NAMESPACE_NOT_FOUND)
   CounterStatus getCounter(
@@ -68,6 +70,7 @@ final class MarksResource {
 
   /** Raise a sequence's high-water mark. */
   @Post("/{name}/raise")
+  @Cost(Cost.Size.SMALL)
   @RequiresPermission(Permission.MANAGE)
   @Parameter(
       name = "Idempotency-Key",
@@ -119,6 +122,7 @@ final class MarksResource {
 
   /** Continue after the last ID of another system. Affects only that ID's period and series. */
   @Post("/{name}/continue")
+  @Cost(Cost.Size.SMALL)
   @RequiresPermission(Permission.MANAGE)
   @Errors({
     Code.NAMESPACE_NOT_FOUND,
@@ -150,6 +154,7 @@ final class MarksResource {
    * @param pageToken {@code next_page_token} of the previous page; omit for the first page
    */
   @Get("/{name}/hold")
+  @Cost(Cost.Size.LARGE)
   @RequiresPermission(Permission.MANAGE)
   @Errors({Code.NAMESPACE_NOT_FOUND, Code.PAGE_TOKEN_INVALID})
   HoldPage getHold(
@@ -166,6 +171,7 @@ final class MarksResource {
 
   /** Resume a namespace that a restore put on hold. */
   @Post("/{name}/resume")
+  @Cost(Cost.Size.LARGE)
   @RequiresPermission(Permission.MANAGE)
   @Errors({
     Code.NAMESPACE_NOT_FOUND,

@@ -24,6 +24,7 @@ import io.swagger.v3.oas.annotations.tags.Tag;
 import io.tidemark.access.Permission;
 import io.tidemark.core.namespace.Precondition;
 import io.tidemark.core.value.NamespaceName;
+import io.tidemark.http.annotation.Cost;
 import io.tidemark.http.annotation.Errors;
 import io.tidemark.http.annotation.MayCreate;
 import io.tidemark.http.annotation.RequiresPermission;
@@ -76,6 +77,7 @@ final class NamespacesResource {
    * @param search list only the namespaces whose name contains this text, ignoring case
    */
   @Get
+  @Cost(Cost.Size.LARGE)
   @RequiresPermission(Permission.READ)
   @Errors(Code.PAGE_TOKEN_INVALID)
   NamespacePage listNamespaces(
@@ -102,6 +104,7 @@ final class NamespacesResource {
    * @param consistency the read consistency; {@code local} reads this node's applied state
    */
   @Get("/{name}")
+  @Cost(Cost.Size.SMALL)
   @RequiresPermission(Permission.READ)
   @ApiResponse(
       responseCode = "200",
@@ -124,6 +127,7 @@ final class NamespacesResource {
    *     days
    */
   @Put("/{name}")
+  @Cost(Cost.Size.LARGE)
   @RequiresPermission(Permission.MANAGE)
   @Parameter(name = "If-Match", in = ParameterIn.HEADER, description = IF_MATCH)
   @Parameter(
@@ -185,6 +189,7 @@ final class NamespacesResource {
    *     days
    */
   @Patch("/{name}")
+  @Cost(Cost.Size.LARGE)
   @RequiresPermission(Permission.MANAGE)
   @Parameter(name = "If-Match", in = ParameterIn.HEADER, description = IF_MATCH)
   @RequestBody(content = @Content(schema = @Schema(implementation = RuleRequest.class)))
@@ -221,6 +226,7 @@ final class NamespacesResource {
    * Delete a namespace. If recreated under the same name, it continues above its high-water marks.
    */
   @Delete("/{name}")
+  @Cost(Cost.Size.SMALL)
   @RequiresPermission(Permission.MANAGE)
   @Parameter(name = "If-Match", in = ParameterIn.HEADER, description = IF_MATCH)
   @Errors({
@@ -250,6 +256,7 @@ final class NamespacesResource {
    * @param date the document date, such as 2026-11-30, by default today; also accepted in the body
    */
   @Post("/{name}/preview")
+  @Cost(Cost.Size.LARGE)
   @RequiresPermission(Permission.READ)
   @RequestBody(content = @Content(schema = @Schema(implementation = RuleRequest.class)))
   @Errors({

@@ -12,6 +12,7 @@ import io.swagger.v3.oas.annotations.Parameter;
 import io.swagger.v3.oas.annotations.enums.ParameterIn;
 import io.swagger.v3.oas.annotations.tags.Tag;
 import io.tidemark.access.Permission;
+import io.tidemark.http.annotation.Cost;
 import io.tidemark.http.annotation.Errors;
 import io.tidemark.http.annotation.Irreversible;
 import io.tidemark.http.annotation.RequiresPermission;
@@ -44,6 +45,7 @@ final class RefsResource {
 
   /** Get a document's ID and state. */
   @Get("/{name}/refs/{+ref}")
+  @Cost(Cost.Size.SMALL)
   @RequiresPermission(Permission.ISSUE)
   @Parameter(
       name = "ref",
@@ -62,6 +64,7 @@ final class RefsResource {
    * @param dryRun whether to only check the request
    */
   @Post("/{name}/refs/{+ref}/cancel")
+  @Cost(Cost.Size.SMALL)
   @RequiresPermission(Permission.ISSUE)
   @Parameter(
       name = "ref",
@@ -101,6 +104,7 @@ final class RefsResource {
    * @param dryRun whether to only check the request
    */
   @Delete("/{name}/refs/{+ref}")
+  @Cost(Cost.Size.SMALL)
   @RequiresPermission(Permission.MANAGE)
   @Parameter(
       name = "ref",

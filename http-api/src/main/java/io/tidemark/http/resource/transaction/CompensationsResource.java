@@ -9,6 +9,7 @@ import io.micronaut.http.annotation.Post;
 import io.micronaut.http.annotation.QueryValue;
 import io.swagger.v3.oas.annotations.tags.Tag;
 import io.tidemark.access.Permission;
+import io.tidemark.http.annotation.Cost;
 import io.tidemark.http.annotation.Errors;
 import io.tidemark.http.annotation.Irreversible;
 import io.tidemark.http.annotation.RequiresPermission;
@@ -49,6 +50,7 @@ final class CompensationsResource {
    * @param pageToken {@code next_page_token} of the previous page; omit for the first page
    */
   @Get
+  @Cost(Cost.Size.LARGE)
   @RequiresPermission(Permission.READ)
   @Errors(Code.PAGE_TOKEN_INVALID)
   CompensationPage listCompensations(
@@ -74,6 +76,7 @@ final class CompensationsResource {
 
   /** Get a compensation. The permission {@code issue} is accepted instead of {@code read}. */
   @Get("/{id}")
+  @Cost(Cost.Size.SMALL)
   @RequiresPermission(value = Permission.READ, or = Permission.ISSUE)
   @Errors(Code.COMPENSATION_NOT_FOUND)
   CompensationResponse getCompensation(Exchange exchange, @PathVariable String id) {
@@ -82,6 +85,7 @@ final class CompensationsResource {
 
   /** Retry a compensation now. */
   @Post("/{id}/retry")
+  @Cost(Cost.Size.SMALL)
   @RequiresPermission(Permission.MANAGE)
   @EmptyBody
   @Errors({Code.COMPENSATION_NOT_FOUND, Code.COMPENSATION_CONFLICT})
@@ -95,6 +99,7 @@ final class CompensationsResource {
    * @param dryRun whether to only check the request
    */
   @Post("/{id}/dismiss")
+  @Cost(Cost.Size.SMALL)
   @RequiresPermission(Permission.MANAGE)
   @Errors({Code.COMPENSATION_NOT_FOUND, Code.COMPENSATION_CONFLICT})
   @Irreversible("a dismissed compensation is never called")

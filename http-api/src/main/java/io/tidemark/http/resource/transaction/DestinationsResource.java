@@ -14,6 +14,7 @@ import io.swagger.v3.oas.annotations.tags.Tag;
 import io.tidemark.access.Permission;
 import io.tidemark.core.compensation.WebhookSecret;
 import io.tidemark.core.value.NamespaceName;
+import io.tidemark.http.annotation.Cost;
 import io.tidemark.http.annotation.Errors;
 import io.tidemark.http.annotation.MayCreate;
 import io.tidemark.http.annotation.PerTenant;
@@ -43,6 +44,7 @@ final class DestinationsResource {
 
   /** List the allowed destinations of compensations. */
   @Get
+  @Cost(Cost.Size.LARGE)
   @RequiresPermission(Permission.AUDIT)
   DestinationList listDestinations(Exchange exchange) {
     return new DestinationList(
@@ -53,6 +55,7 @@ final class DestinationsResource {
 
   /** Allow a destination for compensations. */
   @Put("/{destination}")
+  @Cost(Cost.Size.SMALL)
   @RequiresPermission(Permission.ROOT)
   @PerTenant
   @MayCreate
@@ -66,6 +69,7 @@ final class DestinationsResource {
 
   /** Rotate a destination's signing secret. */
   @Post("/{destination}/rotate")
+  @Cost(Cost.Size.SMALL)
   @RequiresPermission(Permission.ROOT)
   @PerTenant
   @EmptyBody
@@ -76,6 +80,7 @@ final class DestinationsResource {
 
   /** Delete a destination. */
   @Delete("/{destination}")
+  @Cost(Cost.Size.SMALL)
   @RequiresPermission(Permission.ROOT)
   @PerTenant
   @Errors(Code.DESTINATION_NOT_FOUND)

@@ -19,6 +19,7 @@ import io.tidemark.access.Permission;
 import io.tidemark.core.transaction.TransactionKey;
 import io.tidemark.core.transaction.TransactionState;
 import io.tidemark.core.value.NamespaceName;
+import io.tidemark.http.annotation.Cost;
 import io.tidemark.http.annotation.Errors;
 import io.tidemark.http.annotation.Irreversible;
 import io.tidemark.http.annotation.MayCreate;
@@ -75,6 +76,7 @@ final class TransactionsResource {
    * @param pageToken {@code next_page_token} of the previous page; omit for the first page
    */
   @Get
+  @Cost(Cost.Size.LARGE)
   @RequiresPermission(Permission.READ)
   @Errors(Code.PAGE_TOKEN_INVALID)
   TransactionPage listTransactions(
@@ -96,6 +98,7 @@ final class TransactionsResource {
    * transaction reserves nothing, the generated id is a UUIDv7.
    */
   @Post
+  @Cost(Cost.Size.QUEUED)
   @RequiresPermission(Permission.ISSUE)
   @Parameter(
       name = "Idempotency-Key",
@@ -131,6 +134,7 @@ final class TransactionsResource {
 
   /** Open a transaction with a given id. Repeating the request returns the same transaction. */
   @Put("/{id}")
+  @Cost(Cost.Size.QUEUED)
   @RequiresPermission(Permission.ISSUE)
   @MayCreate
   @MayReplay
@@ -160,6 +164,7 @@ final class TransactionsResource {
 
   /** Get a transaction. The permission {@code issue} is accepted instead of {@code read}. */
   @Get("/{id}")
+  @Cost(Cost.Size.LARGE)
   @RequiresPermission(value = Permission.READ, or = Permission.ISSUE)
   @Errors({Code.TRANSACTION_NOT_FOUND, Code.TRANSACTION_FORGOTTEN})
   Transaction getTransaction(Exchange exchange, @PathVariable String id) {
@@ -168,6 +173,7 @@ final class TransactionsResource {
 
   /** Commit a transaction and get its numbers. */
   @Post("/{id}/commit")
+  @Cost(Cost.Size.QUEUED)
   @RequiresPermission(Permission.ISSUE)
   @MayReplay
   @Errors({
@@ -194,6 +200,7 @@ final class TransactionsResource {
    * @param dryRun whether to only check the request
    */
   @Post("/{id}/void")
+  @Cost(Cost.Size.QUEUED)
   @RequiresPermission(Permission.ISSUE)
   @Parameter(
       name = VOID_HEADER,
@@ -237,6 +244,7 @@ final class TransactionsResource {
    * @param dryRun whether to only check the request
    */
   @Post("/{id}/cancel")
+  @Cost(Cost.Size.QUEUED)
   @RequiresPermission(Permission.ISSUE)
   @MayReplay
   @Errors({
@@ -260,6 +268,7 @@ final class TransactionsResource {
 
   /** Register how to undo a step, before performing it. */
   @Post("/{id}/compensations")
+  @Cost(Cost.Size.SMALL)
   @RequiresPermission(Permission.ISSUE)
   @MayCreate
   @Errors({

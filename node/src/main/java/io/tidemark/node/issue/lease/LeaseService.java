@@ -24,6 +24,7 @@ import io.tidemark.node.log.TenantShares;
 import io.tidemark.node.service.request.Problem;
 import io.tidemark.node.service.request.ProblemException;
 import io.tidemark.node.service.request.RequestContext;
+import io.tidemark.node.service.request.RunningRequest;
 import io.tidemark.node.support.schedule.PollPause;
 import java.time.Duration;
 import java.time.Instant;
@@ -135,6 +136,9 @@ public final class LeaseService {
         return held;
       }
       parkWhileHeld(key, token, now + Math.min(end - now, held.get().left().toNanos()));
+      if (RunningRequest.isUnwanted()) {
+        return held;
+      }
     }
   }
 
@@ -143,6 +147,7 @@ public final class LeaseService {
       pause.park(key.tenant(), untilNanos - nanos.getAsLong());
     } while (nanos.getAsLong() - untilNanos < 0
         && !Thread.currentThread().isInterrupted()
+        && !RunningRequest.isUnwanted()
         && state
             .ungated()
             .readLocal(view -> shown(view, key))

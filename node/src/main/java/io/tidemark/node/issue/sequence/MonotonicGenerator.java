@@ -134,11 +134,6 @@ public final class MonotonicGenerator implements IdGenerator {
   }
 
   @Override
-  public boolean isSlow(int count) {
-    return printer.isSlow(count);
-  }
-
-  @Override
   public void drop() {
     dropped = true;
     replenishment.end();

@@ -89,7 +89,7 @@ public final class RangeGenerator implements IdGenerator {
 
   @Override
   public @Nullable Result<IdText> tryIssue(int count, IdText text) {
-    Taken taken = isSlow(count) ? null : take(count);
+    Taken taken = printer.isSlow(count) ? null : take(count);
     return taken == null ? null : print(taken, text);
   }
 
@@ -130,11 +130,6 @@ public final class RangeGenerator implements IdGenerator {
     context.metrics().issued(Kind.SEQUENCE, taken.count());
     printer.print(taken.line().period(), taken.blocks(), text);
     return text.success();
-  }
-
-  @Override
-  public boolean isSlow(int count) {
-    return printer.isSlow(count);
   }
 
   @Override

@@ -19,7 +19,8 @@ public interface IdGenerator {
    *
    * @param text the buffer for the IDs, after {@link IdText#begin}; its content is undefined unless
    *     the request succeeds
-   * @return the buffer or a failure; null if not enough is held, or if it {@link #isSlow}
+   * @return the buffer or a failure; null if not enough is held, or if the batch needs too much CPU
+   *     time for an event loop
    */
   @Nullable Result<IdText> tryIssue(int count, IdText text);
 
@@ -53,11 +54,6 @@ public interface IdGenerator {
    */
   default @Nullable CompletableFuture<@Nullable Consumer<IdText>> join(int count) {
     return null;
-  }
-
-  /** Returns whether a batch of this size needs too much CPU time for an event loop. */
-  default boolean isSlow(int count) {
-    return false;
   }
 
   /**

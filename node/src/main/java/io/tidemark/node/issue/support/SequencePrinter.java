@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 public final class SequencePrinter {
 
   /** Encrypting this many IDs takes about 10 ms. */
-  private static final int QUICK_OPAQUE_MAX = 500;
+  public static final int QUICK_OPAQUE_MAX = 500;
 
   private final @Nullable Template template;
   private final @Nullable SequenceKey key;

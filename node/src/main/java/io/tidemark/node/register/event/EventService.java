@@ -14,6 +14,7 @@ import io.tidemark.node.log.TenantCheck;
 import io.tidemark.node.service.request.Problem;
 import io.tidemark.node.service.request.ProblemException;
 import io.tidemark.node.service.request.RequestContext;
+import io.tidemark.node.service.request.RunningRequest;
 import io.tidemark.node.support.schedule.PollPause;
 import java.time.Duration;
 import java.time.Instant;
@@ -112,9 +113,11 @@ public final class EventService {
           || budget == 0
           || position.missing().isPresent()
           || nanos.getAsLong() - end >= 0
+          || RunningRequest.isUnwanted()
           || Thread.currentThread().isInterrupted()) {
         return page(position.missing(), scan);
       }
+      RunningRequest.endTurns(); // Further scans read only new events, and PollPause paces them.
       pause.park(context.tenant(), end - nanos.getAsLong());
     }
   }

@@ -1,0 +1,28 @@
+package io.tidemark.http.annotation;
+
+import java.lang.annotation.ElementType;
+import java.lang.annotation.Retention;
+import java.lang.annotation.RetentionPolicy;
+import java.lang.annotation.Target;
+
+/** Declares how much CPU time a caller can make a route take. Every route must have it. */
+@Retention(RetentionPolicy.RUNTIME)
+@Target(ElementType.METHOD)
+public @interface Cost {
+  /** The most that one request can cost. */
+  Size value();
+
+  /** The classes of cost. */
+  enum Size {
+    /** The work doesn't grow with the caller's parameters, or with what a tenant has stored. */
+    SMALL,
+    /**
+     * It does, as in a list, so the route runs in its tenant's turns. It may wait only inside
+     * {@code RunningRequest.waitFor}, as {@code ClusterState} does, and make changes only through
+     * {@code ClientCommands}.
+     */
+    LARGE,
+    /** It does, but the work has its own bounded queue, as uploads and transactions have. */
+    QUEUED
+  }
+}

@@ -1,0 +1,49 @@
+package io.tidemark.http.capacity;
+
+import io.tidemark.node.service.request.Caller;
+import io.tidemark.node.service.request.RunningRequest.Drop;
+import java.time.Duration;
+import java.util.function.Consumer;
+import java.util.function.LongSupplier;
+
+/** Warns that a port sheds requests, at most once a minute. Thread-safe. */
+final class OverloadLog {
+  static final Duration PERIOD = Duration.ofMinutes(1);
+
+  /** A few clients leave at any load. */
+  static final int ABANDONED_MIN = 20;
+
+  private final LongSupplier nanos;
+  private final Consumer<String> warn;
+  private long periodStartNanos;
+  private int abandoned;
+  private boolean warned;
+
+  OverloadLog(LongSupplier nanos, Consumer<String> warn) {
+    this.nanos = nanos;
+    this.warn = warn;
+    this.periodStartNanos = nanos.getAsLong();
+  }
+
+  synchronized void shed(Caller caller, Drop why) {
+    long now = nanos.getAsLong();
+    if (now - periodStartNanos >= PERIOD.toNanos()) {
+      periodStartNanos = now;
+      abandoned = 0;
+      warned = false;
+    }
+    if (warned || (why == Drop.ABANDONED && ++abandoned < ABANDONED_MIN)) {
+      return;
+    }
+    warned = true;
+    periodStartNanos = now;
+    warn.accept(
+        "this node is overloaded, and %s, such as one from %s of tenant %s; tidemark_client_refusals_total counts them. Send fewer lists or large batches at once, and pause between retries"
+            .formatted(
+                why == Drop.LATE
+                    ? "refuses requests that it can't serve in time"
+                    : "drops waiting requests whose clients have left",
+                caller.isAnonymous() ? "an anonymous caller" : caller.principal().text(),
+                caller.tenant()));
+  }
+}

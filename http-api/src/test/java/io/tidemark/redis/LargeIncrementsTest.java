@@ -1,0 +1,34 @@
+package io.tidemark.redis;
+
+import io.tidemark.http.ObservedNode;
+import io.tidemark.node.service.request.Problem;
+import java.time.Duration;
+import java.util.concurrent.atomic.AtomicLong;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Pipelined {@code INCRBY} commands on an event loop that falls behind. */
+final class LargeIncrementsTest {
+  @AutoClose private final ObservedNode node = new ObservedNode();
+
+  /** The clock advances by one step whenever it is read. */
+  @ParameterizedTest
+  @CsvSource({"PT0.3S, .*reached", "PT5S, -TRYAGAIN overloaded: .*"})
+  void theSecondWaitsForItsTurnAndIsRefusedIfThatIsLate(Duration step, String second) {
+    AtomicLong nanos = new AtomicLong();
+    try (TestConnection redis = new TestConnection(node, () -> nanos.addAndGet(step.toNanos()))) {
+      redis.expect("INCR a => :1");
+      redis.expect("INCRBY a 1 => :2");
+      // Every command that reaches the node now ends at once, whatever the node holds.
+      node.problem = Problem.unavailable(Problem.Code.NO_QUORUM, "reached");
+      redis.expect(
+          """
+          INCRBY a 200 => .*reached
+          INCRBY a 200 => %s
+          PING => +PONG
+          """
+              .formatted(second));
+    }
+  }
+}

@@ -1,0 +1,183 @@
+package io.tidemark.node.service.request;
+
+import static io.tidemark.node.issue.TestingNode.get;
+import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+
+import io.tidemark.node.service.request.Requester.Work;
+import io.tidemark.node.service.request.RunningRequest.Drop;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Function;
+import org.junit.jupiter.api.Test;
+
+final class RunningRequestTest {
+  private static final String SERVED = "served";
+  private static final String ABANDONED = RunningRequest.ABANDONED.detail();
+  private static final String LATE = RunningRequest.LATE.detail();
+
+  private final AtomicBoolean left = new AtomicBoolean();
+  private final AtomicLong nanos = new AtomicLong();
+  private final List<Drop> drops = new CopyOnWriteArrayList<>();
+  private Turns turns = new Turns(1, Duration.ZERO);
+
+  private RunningRequest request(Work work) {
+    return new RunningRequest(new Requester(work, left::get), turns, nanos::get, drops::add);
+  }
+
+  private static String outcome(RunningRequest request, Runnable task) {
+    try {
+      return request.run(
+          () -> {
+            task.run();
+            return SERVED;
+          },
+          Problem::detail);
+    } catch (ProblemException e) {
+      return e.problem().detail();
+    }
+  }
+
+  private String costly(Work work, String tenant, Runnable task) {
+    return outcome(
+        request(work),
+        () -> {
+          RunningRequest.takeTurns(tenant);
+          task.run();
+        });
+  }
+
+  private void assertTurnIsFree() {
+    assertEquals(Turns.Outcome.AT_ONCE, turns.take("other", false));
+    turns.release();
+  }
+
+  /** Starts a costly read, and returns once it waits for its turn. */
+  private CompletableFuture<String> queue(String tenant, Runnable task) {
+    CompletableFuture<String> result = new CompletableFuture<>();
+    Thread thread =
+        Thread.startVirtualThread(() -> result.complete(costly(Work.READ, tenant, task)));
+    await()
+        .pollInterval(Duration.ofMillis(1))
+        .atMost(Duration.ofMinutes(1))
+        .until(() -> thread.getState() == Thread.State.TIMED_WAITING);
+    return result;
+  }
+
+  private void occupyTurn() {
+    turns = new Turns(1, Duration.ofMinutes(5));
+    assertEquals(Turns.Outcome.AT_ONCE, turns.take("other", false));
+  }
+
+  @Test
+  void aReadWithoutAClientNeverStarts() {
+    left.set(true);
+    assertEquals(ABANDONED, outcome(request(Work.READ), () -> {}));
+    assertEquals(List.of(Drop.ABANDONED), drops);
+  }
+
+  @Test
+  void aChangeWithoutAClientIsDroppedOnlyIfItWasDelayed() {
+    left.set(true);
+    RunningRequest delayed = request(Work.CHANGE);
+    nanos.addAndGet(Duration.ofSeconds(1).toNanos());
+
+    assertEquals(ABANDONED, outcome(delayed, () -> {}));
+    assertEquals(SERVED, outcome(request(Work.CHANGE), () -> {}));
+  }
+
+  @Test
+  void aRequestThatGetsItsThreadTooLateIsRefusedUnlessItCompletesAChange() {
+    RunningRequest change = request(Work.CHANGE);
+    RunningRequest rest = request(Work.REST_OF_CHANGE);
+    nanos.addAndGet(Turns.WAIT_MAX.toNanos());
+
+    assertEquals(LATE, outcome(change, () -> {}));
+    left.set(true);
+    assertEquals(SERVED, outcome(rest, () -> {}));
+  }
+
+  @Test
+  void aCostlyChangeIsDroppedAfterAWaitOnlyBeforeItBegins() {
+    Runnable leaveWhileWaiting =
+        () ->
+            RunningRequest.waitFor(
+                () -> {
+                  left.set(true);
+                  nanos.addAndGet(Duration.ofMinutes(1).toNanos());
+                });
+
+    assertEquals(ABANDONED, costly(Work.CHANGE, "shop", leaveWhileWaiting));
+    assertEquals(SERVED, outcome(request(Work.CHANGE), leaveWhileWaiting));
+    Runnable change =
+        () -> {
+          RunningRequest.beginChange();
+          assertTurnIsFree();
+          leaveWhileWaiting.run();
+        };
+    assertEquals(SERVED, costly(Work.CHANGE, "shop", change));
+  }
+
+  @Test
+  void aRequestHoldsItsTurnExceptWhileItWaits() {
+    Runnable task =
+        () -> {
+          RunningRequest.waitFor(this::assertTurnIsFree);
+          assertEquals(LATE, costly(Work.READ, "outlet", () -> {}));
+        };
+
+    assertEquals(SERVED, costly(Work.READ, "shop", task));
+    assertEquals(List.of(Drop.LATE), drops);
+    assertTurnIsFree();
+  }
+
+  @Test
+  void tenantsTakeTurnsInRotation() {
+    occupyTurn();
+    List<String> order = new CopyOnWriteArrayList<>();
+    List<CompletableFuture<String>> results =
+        List.of("a1", "a2", "a3", "b1", "b2").stream()
+            .map(name -> queue(name.substring(0, 1), () -> order.add(name)))
+            .toList();
+
+    turns.release();
+
+    results.forEach(result -> assertEquals(SERVED, get(result)));
+    assertEquals(List.of("a1", "b1", "a2", "b2", "a3"), order);
+  }
+
+  @Test
+  void aRequestWhoseClientLeftInTheQueuePassesItsTurnOn() {
+    occupyTurn();
+    CompletableFuture<String> result = queue("shop", () -> {});
+
+    left.set(true);
+    turns.release();
+
+    assertEquals(ABANDONED, get(result));
+    assertEquals(List.of(Drop.ABANDONED), drops);
+    assertTurnIsFree();
+  }
+
+  @Test
+  void laterStepsTakeTurnsUntilTheClientLeaves() {
+    Function<String, String> page =
+        request(Work.READ)
+            .run(
+                () -> {
+                  RunningRequest.takeTurns("shop");
+                  return RunningRequest.continuing(tenant -> costly(Work.READ, tenant, () -> {}));
+                },
+                _ -> Function.identity());
+
+    assertEquals(LATE, page.apply("outlet"));
+    assertTurnIsFree();
+    left.set(true);
+    assertThrows(ProblemException.class, () -> page.apply("outlet"));
+  }
+}
