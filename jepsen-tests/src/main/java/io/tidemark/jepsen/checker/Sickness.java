@@ -28,6 +28,9 @@ public final class Sickness implements Checker {
   /** A fault's detail: whether the victim must serve its liveness check and its metrics. */
   public static final String RESPONDS = "responds";
 
+  /** A fault's detail: whether the victim must stay ready, and serve every plain ID. */
+  public static final String STAYS_READY = "stays_ready";
+
   /** A fault's detail: whether the victim is a slow leader, which must hand over. */
   public static final String SPEEDS_UP = "speeds_up";
 
@@ -143,6 +146,7 @@ public final class Sickness implements Checker {
         if (episode.victims.contains(node)) {
           checkUnreadyFirst(episode, node);
           checkResponds(episode, node);
+          checkStaysReady(episode, node);
           if (node.equals(episode.details.path(SERVES_REFS).asText())) {
             checkServesRefs(episode, node);
           }
@@ -203,6 +207,13 @@ public final class Sickness implements Checker {
     if (episode.requires(RESPONDS)
         && (scrapes.isEmpty() || !scrapes.stream().allMatch(Observations.Scrape::served))) {
       violation(episode, node + " did not serve its liveness check or its metrics");
+    }
+  }
+
+  private void checkStaysReady(Episode episode, String node) {
+    if (episode.requires(STAYS_READY)
+        && during(episode, node).stream().anyMatch(probe -> !probe.ready() || probe.failsPlain())) {
+      violation(episode, node + " was unready, or refused a plain ID");
     }
   }
 

@@ -7,12 +7,16 @@ import com.fasterxml.jackson.databind.node.MissingNode;
 import io.tidemark.jepsen.history.Operation;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.OutputStream;
 import java.net.ConnectException;
+import java.net.InetSocketAddress;
+import java.net.Socket;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpConnectTimeoutException;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -102,6 +106,27 @@ public final class NodeClient {
       request.header("If-Match", "\"%d\"".formatted(ifMatch));
     }
     return send(request.build());
+  }
+
+  /**
+   * Sends a request without a body on a connection of its own, and closes that if no response
+   * begins in time. Ignores the outcome.
+   */
+  public void sendImpatiently(String method, String path, Duration patience) {
+    URI node = URI.create(base);
+    String credential = key.text().isEmpty() ? "" : "X-API-Key: " + key.text() + "\r\n";
+    String head =
+        "%s %s HTTP/1.1\r\nHost: %s\r\n%sContent-Length: 0\r\nConnection: close\r\n\r\n"
+            .formatted(method, path, node.getAuthority(), credential);
+    try (Socket socket = new Socket()) {
+      int millis = (int) patience.toMillis();
+      socket.connect(new InetSocketAddress(node.getHost(), node.getPort()), millis);
+      socket.setSoTimeout(millis);
+      socket.getOutputStream().write(head.getBytes(StandardCharsets.US_ASCII));
+      socket.getInputStream().transferTo(OutputStream.nullOutputStream());
+    } catch (IOException _) {
+      // The caller has given up.
+    }
   }
 
   /** Returns whether the node reports that it is ready. */

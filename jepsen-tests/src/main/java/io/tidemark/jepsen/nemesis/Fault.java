@@ -48,6 +48,8 @@ public record Fault(String name, Need need, Injector injector) {
     SICK_ON_VOLUME,
     /** Both {@link #SICK} and {@link #ARCHIVE}. */
     SICK_WITH_ARCHIVE,
+    /** As {@link #SICK}, and each node's liveness check and metrics are requested throughout. */
+    OVERLOAD,
     /** A node that is not in the cluster. */
     SPARE,
     /** A record of what the nodes have fsynced. */
@@ -84,7 +86,8 @@ public record Fault(String name, Need need, Injector injector) {
           || this == SICK_IN_ZONE
           || this == SICK_WITH_LONG_LOG
           || this == SICK_ON_VOLUME
-          || this == SICK_WITH_ARCHIVE;
+          || this == SICK_WITH_ARCHIVE
+          || this == OVERLOAD;
     }
 
     /** Returns whether the cluster must archive. */

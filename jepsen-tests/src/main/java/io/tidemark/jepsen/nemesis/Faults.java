@@ -15,6 +15,7 @@ public final class Faults {
               DiskFaults.all(),
               SickFaults.all(),
               PairedFaults.all(),
+              OverloadFaults.all(),
               KernelFaults.all(),
               CorruptionFaults.all(),
               HistoryFaults.all(),

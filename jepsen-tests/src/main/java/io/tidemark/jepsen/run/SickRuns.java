@@ -21,6 +21,8 @@ final class SickRuns {
   private static final String KERNEL_FAULTS =
       "(lose-large-packets|close-port|freeze)-(leader|follower)";
 
+  private static final String ABANDONED_REQUESTS = "abandoned-(lists|batches)";
+
   private SickRuns() {}
 
   /** No run has two slow leaders, because a node hands over only once in five minutes. */
@@ -42,6 +44,7 @@ final class SickRuns {
     runs.add(of("kernel-issuer", KERNEL_FAULTS).of("refs", 3, 1, 1));
     runs.add(of("late-voter", "late-voter").of("refs", 3, 0, 1));
     runs.add(of("sole-writer", "drained-sole-writer").of("receipts", 3, 0, 1));
+    runs.add(of("abandoned", ABANDONED_REQUESTS).of("refs", 3, 0, 1));
     runs.add(steady("load", "refs", "overload", "slow-link-leader", "slow-link-follower"));
     runs.add(
         steady(
@@ -93,6 +96,9 @@ final class SickRuns {
     if (fault.matches(KERNEL_FAULTS)) {
       int millis = fault.startsWith("freeze") ? WITHOUT_REFS_MILLIS_MAX : SICK_NETWORK_MILLIS_MAX;
       demands.add(atMost(CHECKER, "without_refs_ms." + fault, millis));
+    }
+    if (fault.matches(ABANDONED_REQUESTS)) {
+      demands.add(atMost(CHECKER, "without_refs_ms." + fault, WITHOUT_REFS_MILLIS_MAX));
     }
     if (fault.matches("slow-(fsync|log-.*)-(leader|preferred.*)")) {
       demands.add(atMost(CHECKER, "slow_ms." + fault, SLOW_MILLIS_MAX));

@@ -296,7 +296,7 @@ public final class TestRun {
     Monitor monitor = new Monitor(history, plan.sickens(), () -> clientsRunning);
     db.serving().forEach(node -> clients.add(start(history, "probe", () -> monitor.probe(node))));
     db.nodes().forEach(node -> clients.add(start(history, "watch", () -> monitor.watch(node))));
-    if (plan.needs(Fault.Need.SICK_ON_VOLUME)) {
+    if (plan.needs(Fault.Need.SICK_ON_VOLUME) || plan.needs(Fault.Need.OVERLOAD)) {
       db.nodes().forEach(node -> clients.add(start(history, "scrape", () -> monitor.scrape(node))));
     }
   }

@@ -116,6 +116,16 @@ final class SicknessTest {
         INVALID, new Sickness(), frozen((h, _) -> h.scrape("n2", 200, 200)).scrape("n1", 200, 200));
   }
 
+  @Test
+  void anOverloadedNodeStaysReadyAndServesPlainIds() {
+    String ready = LEADER + ",'stays_ready':'true'";
+    expect(VALID, new Sickness(), sick(ready, (h, _) -> h.probe("n1", true, 200, 200, 1)));
+    expect(
+        INVALID,
+        new Sickness(),
+        sick(ready, (h, second) -> h.probe("n1", second != 9, 200, 200, 1)));
+  }
+
   private static HistoryBuilder frozen(ObjIntConsumer<HistoryBuilder> eachSecond) {
     return sickAfter(
         history().probe("n1", true, 200, 200, 1), LEADER + ",'responds':'true'", eachSecond);
