@@ -2,6 +2,10 @@ package io.tidemark.node.service.request;
 
 import io.tidemark.node.service.request.Requester.Work;
 import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
@@ -39,6 +43,10 @@ public final class RunningRequest {
 
   private static final Duration PAUSE = Duration.ofNanos(50_000);
 
+  /** Runs a task after the time for which a waiting batch may keep its turn. */
+  private static final Executor AFTER_SHORT_WAIT =
+      CompletableFuture.delayedExecutor(200, TimeUnit.MILLISECONDS);
+
   private static final ScopedValue<RunningRequest> CURRENT = ScopedValue.newInstance();
 
   /** Why a request that waited for the CPU was dropped. */
@@ -53,10 +61,12 @@ public final class RunningRequest {
   private final Consumer<Drop> onDrop;
   private final long queuedNanos;
 
+  /** Atomic, because a timer may end the turn of a batch. */
+  private final AtomicBoolean inTurn = new AtomicBoolean();
+
   /** Whose turns the request takes; null if it needs none. */
   private @Nullable Object tenant;
 
-  private boolean inTurn;
   private boolean droppable;
 
   /**
@@ -97,7 +107,9 @@ public final class RunningRequest {
    */
   public static void takeTurns(Object tenant) {
     RunningRequest request = current();
-    if (request != null && !request.inTurn && request.requester.work() != Work.REST_OF_CHANGE) {
+    if (request != null
+        && !request.inTurn.get()
+        && request.requester.work() != Work.REST_OF_CHANGE) {
       request.tenant = tenant;
       request.droppable = true;
       request.awaitTurn(false);
@@ -105,8 +117,8 @@ public final class RunningRequest {
   }
 
   /**
-   * Issues a costly batch in one turn. It keeps the turn while it waits for a commit, because it
-   * can't be dropped afterwards.
+   * Issues a costly batch in one turn. It keeps the turn during a short wait for a commit, because
+   * it can't be dropped afterwards. After a long wait, it finishes without a turn.
    */
   public static <T> Result<T> inTurn(Object tenant, Supplier<Result<T>> batch) {
     try {
@@ -118,6 +130,7 @@ public final class RunningRequest {
     if (request != null) {
       request.droppable = false;
       request.tenant = null;
+      request.leaveTurnIfStalled(Thread.currentThread());
     }
     try {
       return batch.get();
@@ -211,14 +224,14 @@ public final class RunningRequest {
   }
 
   private void awaitTurn(boolean resumes) {
-    if (tenant == null || inTurn) {
+    if (tenant == null || inTurn.get()) {
       return;
     }
     Turns.Outcome outcome = turns.take(tenant, resumes);
     if (outcome == Turns.Outcome.REFUSED) {
       throw new ProblemException(drop(Drop.LATE));
     }
-    inTurn = true;
+    inTurn.set(true);
     if (outcome == Turns.Outcome.AFTER_WAIT) {
       if (isAbandoned()) {
         leaveTurn();
@@ -241,10 +254,21 @@ public final class RunningRequest {
   }
 
   private void leaveTurn() {
-    if (inTurn) {
-      inTurn = false;
+    if (inTurn.getAndSet(false)) {
       turns.release();
     }
+  }
+
+  /** Keeps an election or a slow archive from holding up the requests that don't need them. */
+  private void leaveTurnIfStalled(Thread batch) {
+    AFTER_SHORT_WAIT.execute(
+        () -> {
+          if (batch.getState() != Thread.State.RUNNABLE) {
+            leaveTurn();
+          } else if (inTurn.get()) {
+            leaveTurnIfStalled(batch);
+          }
+        });
   }
 
   private boolean isAbandoned() {

@@ -14,6 +14,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 
 final class RunningRequestTest {
@@ -162,6 +163,35 @@ final class RunningRequestTest {
     assertEquals(ABANDONED, get(result));
     assertEquals(List.of(Drop.ABANDONED), drops);
     assertTurnIsFree();
+  }
+
+  @Test
+  void aBatchThatWaitsLongForItsCommitPassesItsTurnOnAndStillSucceeds() {
+    turns = new Turns(1, Duration.ofMinutes(5));
+    CompletableFuture<Boolean> proposed = new CompletableFuture<>();
+    CompletableFuture<Result<String>> commit = new CompletableFuture<>();
+    Supplier<Result<String>> batch =
+        () -> {
+          proposed.complete(true);
+          return commit.join();
+        };
+    CompletableFuture<Result<String>> issued =
+        CompletableFuture.supplyAsync(
+            () ->
+                request(Work.CHANGE)
+                    .run(() -> RunningRequest.inTurn("shop", batch), Result::failure),
+            Thread::startVirtualThread);
+    get(proposed);
+
+    assertEquals(SERVED, costly(Work.READ, "outlet", () -> {}));
+    commit.complete(Result.of("ids"));
+
+    assertEquals(Result.of("ids"), get(issued));
+    assertEquals(Turns.Outcome.AT_ONCE, turns.take("other", false));
+    // The batch has not released its turn a second time, so the next request must queue.
+    CompletableFuture<String> next = queue("shop", () -> {});
+    turns.release();
+    assertEquals(SERVED, get(next));
   }
 
   @Test
