@@ -112,7 +112,7 @@ public final class RunningRequest {
         && request.requester.work() != Work.REST_OF_CHANGE) {
       request.tenant = tenant;
       request.droppable = true;
-      request.awaitTurn(false);
+      request.awaitTurn(/* resumes= */ false);
     }
   }
 
@@ -165,7 +165,8 @@ public final class RunningRequest {
     }
     request.leaveTurn();
     T result = wait.get();
-    request.resume();
+    requireClient();
+    request.awaitTurn(/* resumes= */ true);
     return result;
   }
 
@@ -192,7 +193,10 @@ public final class RunningRequest {
     }
   }
 
-  /** Returns a step that continues this request on any thread, after its own has ended. */
+  /**
+   * Returns a step that continues this request on any thread, after its own has ended. Each call
+   * queues like a new request, so that long exports can't starve their tenant's lists.
+   */
   public static <T, R> Function<T, R> continuing(Function<T, R> step) {
     RunningRequest request = current();
     if (request == null) {
@@ -201,7 +205,8 @@ public final class RunningRequest {
     return input ->
         request.bound(
             () -> {
-              request.resume();
+              requireClient();
+              request.awaitTurn(/* resumes= */ false);
               return step.apply(input);
             });
   }
@@ -216,11 +221,6 @@ public final class RunningRequest {
     } finally {
       leaveTurn();
     }
-  }
-
-  private void resume() {
-    requireClient();
-    awaitTurn(true);
   }
 
   private void awaitTurn(boolean resumes) {

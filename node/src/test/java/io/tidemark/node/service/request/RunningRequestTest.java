@@ -60,9 +60,12 @@ final class RunningRequestTest {
 
   /** Starts a costly read, and returns once it waits for its turn. */
   private CompletableFuture<String> queue(String tenant, Runnable task) {
+    return queue(() -> costly(Work.READ, tenant, task));
+  }
+
+  private static CompletableFuture<String> queue(Supplier<String> work) {
     CompletableFuture<String> result = new CompletableFuture<>();
-    Thread thread =
-        Thread.startVirtualThread(() -> result.complete(costly(Work.READ, tenant, task)));
+    Thread thread = Thread.startVirtualThread(() -> result.complete(work.get()));
     await()
         .pollInterval(Duration.ofMillis(1))
         .atMost(Duration.ofMinutes(1))
@@ -192,6 +195,28 @@ final class RunningRequestTest {
     CompletableFuture<String> next = queue("shop", () -> {});
     turns.release();
     assertEquals(SERVED, get(next));
+  }
+
+  @Test
+  void theNextPageOfAnExportQueuesBehindItsTenantsLists() {
+    turns = new Turns(1, Duration.ofMinutes(5));
+    List<String> order = new CopyOnWriteArrayList<>();
+    Function<String, Boolean> page =
+        request(Work.READ)
+            .run(
+                () -> {
+                  RunningRequest.takeTurns("shop");
+                  return RunningRequest.<String, Boolean>continuing(order::add);
+                },
+                _ -> _ -> false);
+    assertEquals(Turns.Outcome.AT_ONCE, turns.take("other", false));
+    CompletableFuture<String> list = queue("shop", () -> order.add("list"));
+    CompletableFuture<String> export = queue(() -> page.apply("page") ? SERVED : LATE);
+
+    turns.release();
+
+    assertEquals(List.of(SERVED, SERVED), List.of(get(list), get(export)));
+    assertEquals(List.of("list", "page"), order);
   }
 
   @Test
