@@ -7,6 +7,8 @@ import io.tidemark.http.problem.HttpProblems;
 import io.tidemark.http.problem.ServerLimits;
 import io.tidemark.node.service.request.Problem;
 import io.tidemark.node.service.request.ProblemException;
+import io.tidemark.node.service.request.Requester.Work;
+import io.tidemark.node.service.request.RunningRequest;
 import io.tidemark.node.support.Ticker;
 import jakarta.annotation.PreDestroy;
 import jakarta.inject.Singleton;
@@ -24,6 +26,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Supplier;
 
 /**
  * Receives the files of authorized requests into memory, and processes them one at a time on a
@@ -66,30 +69,50 @@ public final class Uploads {
     T process(byte[] file, Runnable deadline) throws IOException;
   }
 
-  /** Reads the request's body, and waits for the job's result. */
-  public <T> T process(Exchange exchange, Job<T> job) {
+  /**
+   * Reads the request's body, and waits for the job's result. The job doesn't start if the client
+   * has left.
+   *
+   * @param work a job that only reads also ends early if the client leaves
+   */
+  public <T> T process(Exchange exchange, Work work, Job<T> job) {
     TenantId tenant = exchange.context().tenant();
     admit(tenant);
     try {
       byte[] file = receive(exchange);
       RequestRunner.requireReadable(exchange, file);
-      long startNanos = ticker.nanos();
-      // Not interruptible: only the job knows whether it has written anything.
-      return CompletableFuture.supplyAsync(() -> run(job, file, startNanos), thread).join();
-    } catch (RejectedExecutionException e) {
-      throw new ProblemException(STOPPING);
-    } catch (CompletionException e) {
-      throw e.getCause() instanceof RuntimeException cause ? cause : e;
+      return runOnThread(file, work, job);
     } finally {
       leave(tenant);
     }
   }
 
-  private <T> T run(Job<T> job, byte[] file, long startNanos) {
+  <T> T runOnThread(byte[] file, Work work, Job<T> job) {
+    long startNanos = ticker.nanos();
+    Runnable requireClient = RunningRequest.clientCheck();
+    Runnable deadline =
+        () -> {
+          requireTime(startNanos);
+          if (work == Work.READ) {
+            requireClient.run();
+          }
+        };
+    Supplier<T> task =
+        () -> {
+          requireClient.run();
+          try {
+            return job.process(file, deadline);
+          } catch (IOException e) {
+            throw new UncheckedIOException(e);
+          }
+        };
     try {
-      return job.process(file, () -> requireTime(startNanos));
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
+      // Not interruptible: only the job knows whether it has written anything.
+      return CompletableFuture.supplyAsync(task, thread).join();
+    } catch (RejectedExecutionException e) {
+      throw new ProblemException(STOPPING);
+    } catch (CompletionException e) {
+      throw e.getCause() instanceof RuntimeException cause ? cause : e;
     }
   }
 

@@ -31,6 +31,7 @@ import io.tidemark.http.resource.Services;
 import io.tidemark.node.log.TenantCheck;
 import io.tidemark.node.service.request.Problem.Code;
 import io.tidemark.node.service.request.ProblemException;
+import io.tidemark.node.service.request.Requester.Work;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -140,6 +141,7 @@ final class FilesResource {
     TenantCheck tenant = services.open().tenants().check(exchange.context().tenant());
     return uploads.process(
         exchange,
+        dryRun ? Work.READ : Work.CHANGE,
         (file, deadline) -> {
           LocalRegister register =
               new LocalRegister(
@@ -232,6 +234,7 @@ final class FilesResource {
     TenantCheck tenant = services.open().tenants().check(exchange.context().tenant());
     return uploads.process(
         exchange,
+        Work.READ,
         (file, deadline) -> {
           LocalRegister register =
               new LocalRegister(

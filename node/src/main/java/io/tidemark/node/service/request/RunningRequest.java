@@ -194,6 +194,19 @@ public final class RunningRequest {
   }
 
   /**
+   * Returns a check that drops this request if its client has left, for work that it hands to
+   * another thread. That work must not call it once it has begun a change.
+   */
+  public static Runnable clientCheck() {
+    RunningRequest request = current();
+    return () -> {
+      if (request != null && request.isAbandoned()) {
+        throw new ProblemException(request.drop(Drop.ABANDONED));
+      }
+    };
+  }
+
+  /**
    * Returns a step that continues this request on any thread, after its own has ended. Each call
    * queues like a new request, so that long exports can't starve their tenant's lists.
    */
