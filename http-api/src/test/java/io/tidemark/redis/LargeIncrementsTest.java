@@ -1,14 +1,17 @@
 package io.tidemark.redis;
 
+import io.tidemark.core.namespace.NamespaceRule;
+import io.tidemark.core.namespace.SequenceRule;
 import io.tidemark.http.ObservedNode;
 import io.tidemark.node.service.request.Problem;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Pipelined {@code INCRBY} commands on an event loop that falls behind. */
+/** Large {@code INCRBY} commands on a busy node. */
 final class LargeIncrementsTest {
   @AutoClose private final ObservedNode node = new ObservedNode();
 
@@ -29,6 +32,25 @@ final class LargeIncrementsTest {
           PING => +PONG
           """
               .formatted(second));
+    }
+  }
+
+  @Test
+  void aLargeTransactionWithoutATurnIsRefusedAndTakesNoNumbers() {
+    node.put("a", NamespaceRule.of(SequenceRule.DEFAULT));
+    try (TestConnection redis = new TestConnection(node)) {
+      redis.expect("INCR a => :1");
+      redis.expect("INCR a => :2");
+      redis.occupyTurns();
+      redis.expect(
+          """
+          MULTI => +OK
+          INCRBY a 200 => +QUEUED
+          EXEC => .*TRYAGAIN overloaded: .*
+          MULTI => +OK
+          INCRBY a 100 => +QUEUED
+          EXEC => [:102]
+          """);
     }
   }
 }

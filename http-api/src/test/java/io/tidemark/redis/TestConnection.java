@@ -1,6 +1,7 @@
 package io.tidemark.redis;
 
 import static org.junit.jupiter.api.Assertions.assertLinesMatch;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.netty.buffer.ByteBuf;
@@ -8,8 +9,12 @@ import io.netty.buffer.Unpooled;
 import io.netty.channel.embedded.EmbeddedChannel;
 import io.tidemark.http.ObservedNode;
 import io.tidemark.http.capacity.WaitingRequests;
+import io.tidemark.http.capacity.WaitingRequests.Claim;
 import io.tidemark.http.edge.BlockingExecutor;
 import io.tidemark.http.edge.RequestIds;
+import io.tidemark.node.service.request.Caller;
+import io.tidemark.node.service.request.Requester;
+import io.tidemark.node.service.request.RunningRequest;
 import java.net.InetAddress;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -17,6 +22,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.LongSupplier;
 import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
@@ -25,6 +31,9 @@ import org.awaitility.Awaitility;
 /** A connection to a node that renders each response on one line, such as {@code [:1, :2]}. */
 final class TestConnection implements AutoCloseable {
 
+  private static final int TURNS = Math.max(1, Runtime.getRuntime().availableProcessors() - 1);
+
+  private final CompletableFuture<Boolean> closed = new CompletableFuture<>();
   private final BlockingExecutor executor;
   private final EmbeddedChannel channel;
 
@@ -34,7 +43,7 @@ final class TestConnection implements AutoCloseable {
 
   /** Creates a connection whose event loop measures large increments with this clock. */
   TestConnection(ObservedNode node, LongSupplier nanos) {
-    executor = new BlockingExecutor(new WaitingRequests(8, 0, 0, nanos));
+    executor = new BlockingExecutor(new WaitingRequests(8 + 2 * TURNS, 0, 0, nanos));
     CommandLog journal = new CommandLog(new SimpleMeterRegistry(), System::nanoTime, () -> 1);
     Sequences sequences = new Sequences(node, executor);
     channel =
@@ -49,6 +58,24 @@ final class TestConnection implements AutoCloseable {
                 new IncrementCommands(sequences, journal),
                 new RedisKeyCommands(sequences, journal),
                 new ConnectionCommands(node, executor, journal)));
+  }
+
+  /** Gives every turn of the port to requests that keep it until the connection is closed. */
+  void occupyTurns() {
+    for (int i = 0; i < TURNS; i++) {
+      CompletableFuture<Boolean> taken = new CompletableFuture<>();
+      var _ =
+          executor.run(
+              Claim.blocking(Caller.unknown(false, "", "")),
+              new Requester(Requester.Work.READ, () -> false),
+              () -> {
+                RunningRequest.takeTurns("other");
+                taken.complete(true);
+                return closed.join();
+              },
+              _ -> taken.complete(false));
+      assertTrue(taken.join());
+    }
   }
 
   /**
@@ -74,6 +101,7 @@ final class TestConnection implements AutoCloseable {
         .pollInSameThread()
         .pollDelay(Duration.ZERO)
         .pollInterval(Duration.ofMillis(1))
+        .atMost(Duration.ofMinutes(1))
         .until(
             () -> {
               channel.runPendingTasks();
@@ -104,6 +132,7 @@ final class TestConnection implements AutoCloseable {
 
   @Override
   public void close() {
+    closed.complete(true);
     channel.finishAndReleaseAll();
     executor.interrupt();
   }
