@@ -23,8 +23,9 @@ import org.jspecify.annotations.Nullable;
  *       that is not a trusted proxy. The client can write anything to the left of that.
  *   <li>If a proxy names no valid address, the result is {@link Credential#UNKNOWN_ADDRESS}. The
  *       proxy's own address would admit everyone who can reach the proxy.
- *   <li>The result is a loopback address only if all hops are. It then stands even if it is
- *       trusted, because operators call a starting node from there.
+ *   <li>The result is a loopback address only if all proxies are {@linkplain Credential#isLocal
+ *       local}. A local client stands even if it is trusted, because operators call a starting node
+ *       from there.
  *   <li>A proxy that is listed by name must also send {@code Tidemark-Proxied}. Until its name has
  *       been resolved, only that marker distinguishes it from a client.
  * </ol>
@@ -117,6 +118,7 @@ public final class TrustedProxies {
 
   private InetAddress behind(InetAddress proxy, List<String> lines) {
     InetAddress last = proxy;
+    boolean allLocal = Credential.isLocal(proxy);
     for (String line : lines.reversed()) {
       int end = line.length();
       while (end >= 0) {
@@ -126,13 +128,14 @@ public final class TrustedProxies {
           return Credential.UNKNOWN_ADDRESS;
         }
         if (!trusts(hop)) {
-          return hop;
+          return hop.isLoopbackAddress() && !allLocal ? Credential.UNKNOWN_ADDRESS : hop;
         }
+        allLocal &= Credential.isLocal(hop);
         last = hop;
         end = comma;
       }
     }
-    return last.isLoopbackAddress() ? last : Credential.UNKNOWN_ADDRESS;
+    return allLocal ? last : Credential.UNKNOWN_ADDRESS;
   }
 
   /** Drops a port. The JDK turns an IPv4-mapped address into IPv4, as it does for sockets. */

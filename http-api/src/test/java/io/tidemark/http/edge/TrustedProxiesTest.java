@@ -100,6 +100,29 @@ final class TrustedProxiesTest {
     assertEquals(UNKNOWN_ADDRESS, client("127.0.0.1", "127.0.0.2, 10.0.0.2"));
   }
 
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          127.0.0.6 |                      | 0.0.0.0
+          127.0.0.6 | 127.0.0.1            | 0.0.0.0
+          127.0.0.6 | ::1                  | 0.0.0.0
+          127.0.0.1 | 127.0.0.1, 127.0.0.6 | 0.0.0.0
+          127.0.0.1 | ::1                  | ::1
+          127.0.0.6 | 192.0.2.7            | 192.0.2.7
+          127.0.0.6 | 192.0.2.7, 127.0.0.1 | 192.0.2.7
+          """)
+  void noClientBehindASidecarIsLocal(String peer, String line, String expected) {
+    TrustedProxies loopback =
+        new TrustedProxies(List.of(Network.parse("127.0.0.0/8").orElseThrow()));
+    HttpHeaders headers = DefaultHttpHeadersFactory.headersFactory().newHeaders();
+    if (line != null) {
+      headers.add("x-forwarded-for", line);
+    }
+    assertEquals(InetAddress.ofLiteral(expected), loopback.client(socket(peer), headers));
+  }
+
   @Test
   void randomTextGainsNothing() throws Exception {
     Random random = new Random(7239);

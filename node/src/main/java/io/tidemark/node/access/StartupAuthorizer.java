@@ -82,13 +82,13 @@ public final class StartupAuthorizer implements Admission {
   }
 
   private static Caller waiting(InetAddress from) {
-    return Caller.unknown(from.isLoopbackAddress(), "", from.getHostAddress());
+    return Caller.unknown(Credential.isLocal(from), "", from.getHostAddress());
   }
 
   private static Problem starting() {
     return Problem.unavailable(
         Problem.Code.NOT_READY,
-        "the node is starting and can't check permissions yet; only callers on its own machine may"
-            + " do this");
+        "the node is starting and can't check permissions yet; only callers on its own machine, at"
+            + " 127.0.0.1 or ::1, may do this");
   }
 }

@@ -16,6 +16,9 @@ public record Credential(@Nullable String text, InetAddress from, @Nullable Tena
   /** Stands for a client that a trusted proxy did not name. It is in none of a key's networks. */
   public static final InetAddress UNKNOWN_ADDRESS = InetAddress.ofLiteral("0.0.0.0");
 
+  private static final InetAddress LOCAL_IPV4 = InetAddress.ofLiteral("127.0.0.1");
+  private static final InetAddress LOCAL_IPV6 = InetAddress.ofLiteral("::1");
+
   /** Creates a credential for a request that names no tenant. */
   public Credential(@Nullable String text, InetAddress from) {
     this(text, from, null);
@@ -24,6 +27,14 @@ public record Credential(@Nullable String text, InetAddress from, @Nullable Tena
   /** Returns whether a credential looks like a JWT. */
   public static boolean isToken(@Nullable String text) {
     return text != null && text.startsWith("eyJ");
+  }
+
+  /**
+   * Returns whether a client is on this machine. Other loopback addresses don't count, because a
+   * sidecar passes on remote clients from them; Istio's uses 127.0.0.6.
+   */
+  public static boolean isLocal(InetAddress client) {
+    return client.equals(LOCAL_IPV4) || client.equals(LOCAL_IPV6);
   }
 
   /** Returns a copy that names a tenant. */
