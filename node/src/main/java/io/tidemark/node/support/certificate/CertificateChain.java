@@ -62,23 +62,40 @@ final class CertificateChain {
     }
   }
 
-  private static boolean matches(PrivateKey secret, PublicKey published) {
-    String algorithm =
-        switch (secret.getAlgorithm()) {
-          case "RSA" -> "SHA256withRSA";
-          case "EC" -> "SHA256withECDSA";
-          default -> secret.getAlgorithm();
-        };
+  /** Returns whether this JDK can sign with a key of this algorithm and curve. */
+  static boolean isSupported(PrivateKey key) {
     try {
-      Signature signature = Signature.getInstance(algorithm);
-      signature.initSign(secret);
-      signature.update(PROBE);
-      byte[] signed = signature.sign();
+      var _ = signProbe(key);
+      return true;
+    } catch (GeneralSecurityException | RuntimeException _) {
+      return key.getAlgorithm().equals("RSA"); // Then it is damaged, and matches no certificate.
+    }
+  }
+
+  private static boolean matches(PrivateKey secret, PublicKey published) {
+    try {
+      Signature signature = signatureFor(secret);
       signature.initVerify(published);
       signature.update(PROBE);
-      return signature.verify(signed);
+      return signature.verify(signProbe(secret));
     } catch (GeneralSecurityException | RuntimeException _) {
       return false; // The keys are of different types, or one is damaged.
     }
+  }
+
+  private static byte[] signProbe(PrivateKey key) throws GeneralSecurityException {
+    Signature signature = signatureFor(key);
+    signature.initSign(key);
+    signature.update(PROBE);
+    return signature.sign();
+  }
+
+  private static Signature signatureFor(PrivateKey key) throws NoSuchAlgorithmException {
+    return Signature.getInstance(
+        switch (key.getAlgorithm()) {
+          case "RSA" -> "SHA256withRSA";
+          case "EC" -> "SHA256withECDSA";
+          default -> key.getAlgorithm();
+        });
   }
 }

@@ -16,6 +16,7 @@ import java.security.PrivateKey;
 import java.security.cert.CertificateException;
 import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
+import java.security.interfaces.ECKey;
 import java.security.spec.PKCS8EncodedKeySpec;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -97,6 +98,15 @@ public record TlsFiles(Path certificate, Path key) {
     List<X509Certificate> certificates = chain();
     PrivateKey secret = privateKey();
     List<X509Certificate> chain = CertificateChain.of(secret, certificates, Instant.now());
+    if (chain.isEmpty() && !CertificateChain.isSupported(secret)) {
+      throw new IllegalArgumentException(
+          "%s has an unsupported type of key, %s; get a certificate for a P-256, P-384 or plain RSA key"
+              .formatted(
+                  key,
+                  secret instanceof ECKey ec
+                      ? "EC on the curve " + ec.getParams()
+                      : secret.getAlgorithm()));
+    }
     if (chain.isEmpty()) {
       throw new IllegalArgumentException(
           "%s is not the key of the first certificate in %s, or of any other there; give the key that the node's certificate was issued for"

@@ -4,12 +4,19 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.tidemark.node.cluster.tls.TestingAuthority;
 import java.io.IOException;
+import java.math.BigInteger;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.AlgorithmParameters;
+import java.security.KeyFactory;
 import java.security.KeyPairGenerator;
 import java.security.PrivateKey;
 import java.security.interfaces.ECPrivateKey;
+import java.security.spec.ECGenParameterSpec;
+import java.security.spec.ECParameterSpec;
+import java.security.spec.ECPrivateKeySpec;
 import java.util.Base64;
 import org.bouncycastle.asn1.pkcs.PrivateKeyInfo;
 import org.junit.jupiter.api.Test;
@@ -50,6 +57,36 @@ final class TlsFilesTest {
                     .getParameters())
             .getEncoded();
     assertEquals(ec.getS(), ((ECPrivateKey) read("EC PRIVATE KEY", older)).getS());
+  }
+
+  @Test
+  void anUnsupportedTypeOfKeyIsNamed() throws Exception {
+    KeyPairGenerator pss = KeyPairGenerator.getInstance("RSASSA-PSS");
+    pss.initialize(1_024);
+    assertRefused(pss.generateKeyPair().getPrivate(), "unsupported type of key, RSASSA-PSS");
+
+    AlgorithmParameters curve = AlgorithmParameters.getInstance("EC");
+    curve.init(new ECGenParameterSpec("brainpoolP256r1"));
+    ECPrivateKeySpec brainpool =
+        new ECPrivateKeySpec(BigInteger.TEN, curve.getParameterSpec(ECParameterSpec.class));
+    assertRefused(
+        KeyFactory.getInstance("EC").generatePrivate(brainpool),
+        "unsupported type of key, EC on the curve brainpoolP256r1");
+  }
+
+  @Test
+  void aSupportedKeyOfAnotherTypeThanTheCertificateIsAMismatch() throws Exception {
+    assertRefused(
+        KeyPairGenerator.getInstance("Ed25519").generateKeyPair().getPrivate(),
+        "is not the key of");
+  }
+
+  private void assertRefused(PrivateKey key, String reason) throws IOException {
+    var _ = read("PRIVATE KEY", key.getEncoded());
+    Path certificate = new TestingAuthority(directory.resolve("ca")).file();
+    TlsFiles files = new TlsFiles(certificate, directory.resolve("node.key"));
+    String message = assertThrows(IllegalArgumentException.class, files::identity).getMessage();
+    assertTrue(message.contains(reason), message);
   }
 
   @Test
