@@ -310,6 +310,11 @@ public final class HybridStore implements Store {
         });
   }
 
+  /** Returns the size of the LMDB map. */
+  public long mapBytes() {
+    return lmdb.mapBytes();
+  }
+
   /** Returns the bytes of the LMDB map that are in use. */
   public long mapUsedBytes() {
     return lmdb.mapUsedBytes();

@@ -18,7 +18,10 @@ import org.jspecify.annotations.Nullable;
 import org.lmdbjava.Env;
 import org.lmdbjava.EnvFlags;
 import org.lmdbjava.LmdbException;
+import org.lmdbjava.LmdbNativeException;
 import org.lmdbjava.Txn;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * A store in one memory-mapped LMDB environment, with a database per table. It is the part of
@@ -45,6 +48,16 @@ public final class LmdbStore implements Store {
    * the old ones are kept while readers use them.
    */
   private static final long ROW_BYTES_MAX = 20 << 10;
+
+  /**
+   * The map of a process that lacks the address space for the full one. A kernel with 39 address
+   * bits offers 512 GiB, which must also hold the stores that replace this one.
+   */
+  private static final long FALLBACK_MAP_BYTES = 64L << 30;
+
+  private static final int ENOMEM = 12;
+
+  private static final Logger LOG = LoggerFactory.getLogger(LmdbStore.class);
 
   private static final String LOCK_FILE = "lock.mdb";
   private static final String[] FILES = {"data.mdb", LOCK_FILE};
@@ -81,7 +94,8 @@ public final class LmdbStore implements Store {
    *
    * @param directory created if absent; no other process may use it
    * @param mapSizeBytes the maximum size of the store, rounded down to whole pages; the file is
-   *     sparse, so unused space costs nothing
+   *     sparse, so unused space costs nothing. The map is smaller if the process lacks the address
+   *     space
    * @throws StoreFailedException if the directory can't be used
    */
   public static LmdbStore openEmpty(Path directory, long mapSizeBytes) {
@@ -108,29 +122,49 @@ public final class LmdbStore implements Store {
     }
     LmdbLibrary.locate(directory);
     try (var _ = new MemoryLockFile(directory.resolve(LOCK_FILE), MemoryLockFile.SHARED_MEMORY)) {
-      Env<ByteBuffer> env =
-          Env.create()
-              .setMapSize(mapSizeBytes)
-              .setMaxDbs(LmdbDatabases.count(schema))
-              // One more than may run, so that the semaphore is what readers wait for.
-              .setMaxReaders(READERS_MAX + 1)
-              .open(
-                  directory.toFile(),
-                  0600,
-                  EnvFlags.MDB_NOSYNC,
-                  EnvFlags.MDB_NOMETASYNC,
-                  // Ties a reader to its transaction, not to its thread, which may be a virtual
-                  // one.
-                  EnvFlags.MDB_NOTLS);
+      Env<ByteBuffer> env = openEnv(directory, mapSizeBytes, schema);
       return new LmdbStore(directory, mapSizeBytes, env, schema, dataKey);
     } catch (LmdbException e) {
-      throw failed(directory, mapSizeBytes, e);
+      if (!lacksAddressSpace(e)) {
+        throw failed(directory, mapSizeBytes, e);
+      }
+      if (mapSizeBytes <= FALLBACK_MAP_BYTES) {
+        throw new StoreFailedException(
+            "the live store in %s needs %d MiB of address space, which this process lacks; raise its limit on virtual memory (ulimit -v, LimitAS)"
+                .formatted(directory, mapSizeBytes >> 20),
+            e);
+      }
     } catch (ExceptionInInitializerError e) {
       throw new StoreFailedException(
           "LMDB's native library can't be loaded: %s; it is unpacked into %s unless %s names it"
               .formatted(e.getCause(), directory, LmdbLibrary.PROPERTY),
           e);
     }
+    LOG.warn(
+        "this process lacks the address space for a map of {} GiB; the live store is limited to {}"
+            + " GiB",
+        mapSizeBytes >> 30,
+        FALLBACK_MAP_BYTES >> 30);
+    return openEmpty(directory, FALLBACK_MAP_BYTES, schema, dataKey);
+  }
+
+  private static Env<ByteBuffer> openEnv(Path directory, long mapSizeBytes, Schema schema) {
+    return Env.create()
+        .setMapSize(mapSizeBytes)
+        .setMaxDbs(LmdbDatabases.count(schema))
+        // One more than may run, so that the semaphore is what readers wait for.
+        .setMaxReaders(READERS_MAX + 1)
+        .open(
+            directory.toFile(),
+            0600,
+            EnvFlags.MDB_NOSYNC,
+            EnvFlags.MDB_NOMETASYNC,
+            // Ties a reader to its transaction, not to its thread, which may be a virtual one.
+            EnvFlags.MDB_NOTLS);
+  }
+
+  private static boolean lacksAddressSpace(LmdbException failure) {
+    return failure instanceof LmdbNativeException call && call.getResultCode() == ENOMEM;
   }
 
   /**
@@ -191,6 +225,11 @@ public final class LmdbStore implements Store {
    */
   public long mapUsedBytes() {
     return lock.reading(() -> (env.info().lastPageNumber + 1) * pageBytes);
+  }
+
+  /** Returns the size of the map. */
+  public long mapBytes() {
+    return mapSizeBytes;
   }
 
   private <R> R in(Txn<ByteBuffer> txn, Function<? super LmdbTables, R> function) {

@@ -110,6 +110,17 @@ final class LmdbStoreTest extends StoreConformance {
   }
 
   @Test
+  void aMapThatExceedsTheAddressSpaceIsReplacedByASmallerOne() {
+    try (LmdbStore store = LmdbStore.openEmpty(directory.resolve("huge"), 1L << 60)) {
+      assertEquals(64L << 30, store.mapBytes());
+      store.writeOnly(tables -> tables.table(LineRecord.TABLE).put(line("a", 1, ""), mark(1)));
+      assertEquals(
+          List.of(line("a", 1, "")),
+          store.read(view -> keys(view.table(LineRecord.TABLE), line("0", 1, ""))));
+    }
+  }
+
+  @Test
   void aFullMapFailsTheWholeTransactionAndLeavesTheStoreReadable() {
     try (LmdbStore store = LmdbStore.openEmpty(directory.resolve("small"), SMALL_MAP_BYTES)) {
       store.writeOnly(tables -> tables.table(LineRecord.TABLE).put(line("a", 1, ""), mark(1)));

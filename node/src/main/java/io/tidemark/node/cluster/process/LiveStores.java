@@ -43,8 +43,10 @@ public final class LiveStores implements StoreFactory {
     latest = (HybridStore) store;
   }
 
+  /** Returns the size of the current map, which may be less than was asked for. */
   long bytesMax() {
-    return bytesMax;
+    HybridStore store = latest;
+    return store == null ? bytesMax : store.mapBytes();
   }
 
   /** Returns how much of the map is in use; -1 if no store is open. */
