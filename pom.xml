@@ -92,6 +92,8 @@
     <postgresql.version>42.7.15</postgresql.version>
     <kafka.version>4.4.0</kafka.version>
     <aws-sdk.version>2.61.4</aws-sdk.version>
+    <!-- The newest version of the SSO modules that resolves. Their own dependencies have the version above. -->
+    <aws-sdk-sso.version>2.59.7</aws-sdk-sso.version>
     <!-- The version that the SDK is built with. The platform would downgrade it. -->
     <httpclient.version>5.6.4</httpclient.version>
     <jakarta-validation.version>3.1.1</jakarta-validation.version>
@@ -261,6 +263,28 @@
         <groupId>software.amazon.awssdk</groupId>
         <artifactId>sts</artifactId>
         <version>${aws-sdk.version}</version>
+        <exclusions>
+          <exclusion>
+            <groupId>software.amazon.awssdk</groupId>
+            <artifactId>netty-nio-client</artifactId>
+          </exclusion>
+        </exclusions>
+      </dependency>
+      <dependency>
+        <groupId>software.amazon.awssdk</groupId>
+        <artifactId>sso</artifactId>
+        <version>${aws-sdk-sso.version}</version>
+        <exclusions>
+          <exclusion>
+            <groupId>software.amazon.awssdk</groupId>
+            <artifactId>netty-nio-client</artifactId>
+          </exclusion>
+        </exclusions>
+      </dependency>
+      <dependency>
+        <groupId>software.amazon.awssdk</groupId>
+        <artifactId>ssooidc</artifactId>
+        <version>${aws-sdk-sso.version}</version>
         <exclusions>
           <exclusion>
             <groupId>software.amazon.awssdk</groupId>

@@ -66,6 +66,21 @@
       <artifactId>apache5-client</artifactId>
       <scope>provided</scope>
     </dependency>
+    <dependency>
+      <groupId>software.amazon.awssdk</groupId>
+      <artifactId>sts</artifactId>
+      <scope>provided</scope>
+    </dependency>
+    <dependency>
+      <groupId>software.amazon.awssdk</groupId>
+      <artifactId>sso</artifactId>
+      <scope>provided</scope>
+    </dependency>
+    <dependency>
+      <groupId>software.amazon.awssdk</groupId>
+      <artifactId>ssooidc</artifactId>
+      <scope>provided</scope>
+    </dependency>
     <!-- The library that webhook receivers use to verify a node's signatures. -->
     <dependency>
       <groupId>com.standardwebhooks</groupId>

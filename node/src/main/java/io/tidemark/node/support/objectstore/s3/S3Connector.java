@@ -9,11 +9,9 @@ import java.io.InputStream;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.Optional;
 import java.util.function.Function;
-import org.apache.hc.client5.http.ssl.DefaultClientTlsStrategy;
-import org.apache.hc.client5.http.ssl.TlsSocketStrategy;
-import software.amazon.awssdk.awscore.retry.AwsRetryStrategy;
 import software.amazon.awssdk.core.checksums.RequestChecksumCalculation;
 import software.amazon.awssdk.core.checksums.ResponseChecksumValidation;
 import software.amazon.awssdk.core.exception.SdkClientException;
@@ -21,28 +19,24 @@ import software.amazon.awssdk.core.interceptor.Context;
 import software.amazon.awssdk.core.interceptor.ExecutionAttributes;
 import software.amazon.awssdk.core.interceptor.ExecutionInterceptor;
 import software.amazon.awssdk.http.Abortable;
-import software.amazon.awssdk.http.apache5.Apache5HttpClient;
 import software.amazon.awssdk.regions.Region;
-import software.amazon.awssdk.regions.providers.AwsProfileRegionProvider;
 import software.amazon.awssdk.regions.providers.DefaultAwsRegionProviderChain;
-import software.amazon.awssdk.retries.api.RetryStrategy;
 import software.amazon.awssdk.services.s3.S3Client;
+import software.amazon.awssdk.services.s3.S3ClientBuilder;
 
 /** Configures the SDK, for AWS and for servers that only implement the core of its API. */
 public final class S3Connector implements Bucket.Connector {
-  private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(2);
-  private static final Duration SILENCE_MAX = Duration.ofSeconds(30);
-  private static final int ATTEMPTS_MAX = 3;
+  private static final Duration RENEWAL_PAUSE = Duration.ofSeconds(1);
 
   /** A larger body awaits 100 Continue: a server that refuses it unread resets the connection. */
   private static final long EAGER_BODY_BYTES_MAX = 128 << 10;
 
   @Override
   public ObjectStore connect(Bucket bucket) throws IOException {
-    return new S3Store(bucket, SdkCalls.call("open " + bucket, () -> client(bucket)));
+    return SdkCalls.call("open " + bucket, () -> store(bucket));
   }
 
-  private static S3Client client(Bucket bucket) {
+  private static S3Store store(Bucket bucket) {
     Optional<URI> endpoint =
         Optional.ofNullable(bucket.endpoint())
             .or(() -> variable("AWS_ENDPOINT_URL_S3", Bucket::parseEndpoint))
@@ -53,16 +47,21 @@ public final class S3Connector implements Bucket.Connector {
             .or(() -> variable("AWS_DEFAULT_REGION", Bucket::parseRegion))
             .map(Region::of)
             .orElseGet(() -> endpoint.isPresent() ? regionOutsideAws() : regionInAws());
-    return S3Client.builder()
-        .applyMutation(builder -> endpoint.ifPresent(builder::endpointOverride))
-        .forcePathStyle(endpoint.isPresent())
-        .region(region)
-        .httpClientBuilder(
-            Apache5HttpClient.builder()
-                .connectionTimeout(CONNECT_TIMEOUT)
-                .socketTimeout(SILENCE_MAX)
-                .expectContinueEnabled(false)
-                .tlsSocketStrategy(tls(bucket)))
+    Path caFile = variable("AWS_CA_BUNDLE", S3Connector::usableCaFile).orElse(bucket.caFile());
+    SdkTransport transport = new SdkTransport(new OutboundTrust(caFile));
+    RenewedCredentials credentials =
+        new RenewedCredentials(
+            new CredentialChain(new TokenServices(transport, region)),
+            InstantSource.system(),
+            RENEWAL_PAUSE);
+    S3ClientBuilder client = transport.configure(S3Client.builder(), region, credentials);
+    endpoint.ifPresent(client::endpointOverride);
+    return new S3Store(
+        bucket, build(client.forcePathStyle(endpoint.isPresent())), credentials, transport);
+  }
+
+  private static S3Client build(S3ClientBuilder client) {
+    return client
         // Many servers reject the default trailing checksums. Writes carry Content-MD5 instead.
         .requestChecksumCalculation(RequestChecksumCalculation.WHEN_REQUIRED)
         .responseChecksumValidation(ResponseChecksumValidation.WHEN_REQUIRED)
@@ -71,29 +70,15 @@ public final class S3Connector implements Bucket.Connector {
                 s3.chunkedEncodingEnabled(false)
                     .expectContinueThresholdInBytes(EAGER_BODY_BYTES_MAX))
         .overrideConfiguration(
-            calls ->
-                calls
-                    .retryStrategy(retries())
-                    .apiCallAttemptTimeout(SILENCE_MAX)
-                    .addExecutionInterceptor(new DisconnectAfter412()))
-        .build();
-  }
-
-  /** AWS responds with 409 while another write to the key is in progress. */
-  private static RetryStrategy retries() {
-    return AwsRetryStrategy.standardRetryStrategy().toBuilder()
-        .maxAttempts(ATTEMPTS_MAX)
-        .retryOnException(failure -> SdkCalls.hasStatus(failure, 409))
+            client.overrideConfiguration().toBuilder()
+                .addExecutionInterceptor(new DisconnectAfter412())
+                .build())
         .build();
   }
 
   /** Leaves out the instance metadata service. Most servers accept us-east-1. */
   private static Region regionOutsideAws() {
-    try {
-      return new AwsProfileRegionProvider().getRegion();
-    } catch (SdkClientException e) {
-      return Region.US_EAST_1;
-    }
+    return TokenServices.regionOfProfile().orElse(Region.US_EAST_1);
   }
 
   private static Region regionInAws() {
@@ -105,16 +90,6 @@ public final class S3Connector implements Bucket.Connector {
               + " than AWS",
           e);
     }
-  }
-
-  /** Each new connection sees the current content of the CA file. */
-  private static TlsSocketStrategy tls(Bucket bucket) {
-    OutboundTrust trust =
-        new OutboundTrust(
-            variable("AWS_CA_BUNDLE", S3Connector::usableCaFile).orElse(bucket.caFile()));
-    return (socket, host, port, attachment, context) ->
-        new DefaultClientTlsStrategy(trust.context())
-            .upgrade(socket, host, port, attachment, context);
   }
 
   private static Path usableCaFile(String name) {

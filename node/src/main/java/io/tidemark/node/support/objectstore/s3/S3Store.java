@@ -18,10 +18,15 @@ final class S3Store implements ObjectStore {
 
   private final Bucket bucket;
   private final S3Client client;
+  private final RenewedCredentials credentials;
+  private final SdkTransport transport;
 
-  S3Store(Bucket bucket, S3Client client) {
+  /** Takes over the client, and the credentials and the transport that it uses. */
+  S3Store(Bucket bucket, S3Client client, RenewedCredentials credentials, SdkTransport transport) {
     this.bucket = bucket;
     this.client = client;
+    this.credentials = credentials;
+    this.transport = transport;
   }
 
   @Override
@@ -92,6 +97,8 @@ final class S3Store implements ObjectStore {
   @Override
   public void close() {
     client.close();
+    credentials.close();
+    transport.close();
   }
 
   private RemoteObject object(String key) {

@@ -1,11 +1,13 @@
 package io.tidemark.node.support.objectstore.s3;
 
+import io.tidemark.node.support.failure.Causes;
 import io.tidemark.node.support.outbound.RequestFailure;
 import java.io.IOException;
 import java.util.Objects;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import software.amazon.awssdk.awscore.exception.AwsErrorDetails;
+import software.amazon.awssdk.awscore.exception.AwsServiceException;
 import software.amazon.awssdk.core.exception.ApiCallAttemptTimeoutException;
 import software.amazon.awssdk.services.s3.model.S3Exception;
 
@@ -16,7 +18,7 @@ final class SdkCalls {
 
   /** A failure reads "can't ACTION: reason", and has the SDK's exception as its cause. */
   static <T> T call(String action, Supplier<T> request) throws IOException {
-    // The SDK finds its STS module and that module's HTTP client through the context class loader.
+    // The SDK finds some of its classes through the context class loader.
     Thread thread = Thread.currentThread();
     ClassLoader previous = thread.getContextClassLoader();
     thread.setContextClassLoader(SdkCalls.class.getClassLoader());
@@ -46,8 +48,19 @@ final class SdkCalls {
     return failure instanceof S3Exception response && response.statusCode() == status;
   }
 
+  /** Adds the root cause, which is where the SDK's credential providers keep their reason. */
+  static String describeWithCause(RuntimeException failure) {
+    String description = describe(failure);
+    String cause = Causes.rootMessage(failure);
+    boolean explained =
+        failure instanceof AwsServiceException
+            || failure.getCause() == null
+            || description.contains(cause);
+    return explained ? description : "%s (%s)".formatted(description, cause);
+  }
+
   private static String describe(RuntimeException failure) {
-    if (failure instanceof S3Exception response) {
+    if (failure instanceof AwsServiceException response) {
       AwsErrorDetails error = response.awsErrorDetails();
       String status = "the server responded with " + response.statusCode();
       return error == null || error.errorCode() == null
@@ -58,13 +71,6 @@ final class SdkCalls {
     }
     if (failure instanceof ApiCallAttemptTimeoutException) {
       return "the server did not respond in time";
-    }
-    // The SDK's message lists every provider of its chain, in some 2,000 characters.
-    if (String.valueOf(failure.getMessage()).startsWith("Unable to load credentials from any")
-        && System.getenv("AWS_WEB_IDENTITY_TOKEN_FILE") == null
-        && System.getenv("AWS_CONTAINER_CREDENTIALS_FULL_URI") == null) {
-      return "found no credentials; set AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY, or use an AWS"
-          + " profile or a workload identity";
     }
     return RequestFailure.describe(
         failure.getCause() instanceof IOException cause ? cause : failure,
