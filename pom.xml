@@ -62,10 +62,10 @@
     <tidemark.it.full>false</tidemark.it.full>
 
     <!--
-      JVM options that Ratis (through its shaded Netty) and LMDB need. The tests use them,
-         and the launcher reads them from the distribution's conf/jvm.options.
+      JVM options that Ratis (through its shaded Netty) and LMDB need. The last lets the JDK log in
+      to a proxy for HTTPS. The tests use them, and the launcher reads them from the distribution's conf/jvm.options.
     -->
-    <jvm.flags>--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow --add-opens=java.base/java.nio=ALL-UNNAMED --add-opens=java.base/sun.nio.ch=ALL-UNNAMED</jvm.flags>
+    <jvm.flags>--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow --add-opens=java.base/java.nio=ALL-UNNAMED --add-opens=java.base/sun.nio.ch=ALL-UNNAMED -Djdk.http.auth.tunneling.disabledSchemes=</jvm.flags>
 
     <!-- Taken from the JDK that the build selected; see the profile "own-jdk". -->
     <java.command>java</java.command>

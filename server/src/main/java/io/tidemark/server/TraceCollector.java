@@ -3,6 +3,7 @@ package io.tidemark.server;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.tidemark.node.cluster.process.Build;
+import io.tidemark.node.support.outbound.OutboundProxies;
 import io.tidemark.node.support.outbound.OutboundTrust;
 import io.tidemark.node.support.outbound.RequestFailure;
 import io.tidemark.node.support.outbound.RetryAfter;
@@ -58,9 +59,10 @@ final class TraceCollector {
   private record Failure(String reason, boolean retryable, long retryAfterMillis) {}
 
   private final JsonMapper mapper = new JsonMapper();
-  private final String authority;
+  private final URI url;
   private final HttpRequest.Builder request;
   private final OutboundTrust trust;
+  private final OutboundProxies proxies;
   private final Sleeper sleeper;
   private @Nullable HttpClient client;
   private String lastWarning = "";
@@ -68,9 +70,15 @@ final class TraceCollector {
   /**
    * @param url without a path, OTLP's default path is used
    */
-  TraceCollector(URI url, Map<String, String> headers, OutboundTrust trust, Sleeper sleeper) {
+  TraceCollector(
+      URI url,
+      Map<String, String> headers,
+      OutboundTrust trust,
+      OutboundProxies proxies,
+      Sleeper sleeper) {
     boolean bare = url.getPath().isEmpty() || url.getPath().equals("/");
-    this.authority = url.getAuthority();
+    this.url = url;
+    this.proxies = proxies;
     this.trust = trust;
     this.sleeper = sleeper;
     this.request = HttpRequest.newBuilder(bare ? url.resolve(PATH) : url);
@@ -85,7 +93,7 @@ final class TraceCollector {
       Failure failure = post(batch);
       if (failure == null) {
         if (!lastWarning.isEmpty()) {
-          LOG.info("{} accepts spans again", authority);
+          LOG.info("{} accepts spans again", url.getAuthority());
         }
         lastWarning = "";
         return true;
@@ -105,7 +113,8 @@ final class TraceCollector {
 
   private void warn(String effect, Failure failure) {
     String warning =
-        "spans are %s: %s doesn't accept them: %s".formatted(effect, authority, failure.reason());
+        "spans are %s: %s doesn't accept them: %s"
+            .formatted(effect, url.getAuthority(), proxies.explain(failure.reason(), url));
     if (!warning.equals(lastWarning)) {
       LOG.warn("{}", warning);
     }
@@ -165,7 +174,12 @@ final class TraceCollector {
       if (client != null) {
         client.shutdownNow();
       }
-      client = HttpClient.newBuilder().connectTimeout(RESPONSE_MAX).sslContext(tls).build();
+      client =
+          proxies
+              .configure(HttpClient.newBuilder(), url)
+              .connectTimeout(RESPONSE_MAX)
+              .sslContext(tls)
+              .build();
     }
     return client;
   }

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.tidemark.access.Redaction;
 import io.tidemark.http.edge.AccessLog;
 import io.tidemark.http.edge.RouteTemplates;
+import io.tidemark.node.support.outbound.OutboundProxies;
 import io.tidemark.node.support.outbound.OutboundTrust;
 import java.net.URI;
 import java.time.Instant;
@@ -71,7 +72,9 @@ final class TraceExport implements AccessLog.Tracing {
       URI collector, Map<String, String> environment, String node, OutboundTrust trust) {
     Map<String, String> headers = CollectorHeaders.read(environment, LOG::warn);
     TraceExport export =
-        new TraceExport(new TraceCollector(collector, headers, trust, Thread::sleep), node);
+        new TraceExport(
+            new TraceCollector(collector, headers, trust, OutboundProxies.SYSTEM, Thread::sleep),
+            node);
     Thread.ofPlatform().daemon().name("tidemark-traces").start(export::send);
     return export;
   }

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
+import io.tidemark.node.support.outbound.OutboundProxies;
 import io.tidemark.node.support.outbound.OutboundTrust;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -15,6 +16,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Properties;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Test;
 
@@ -61,6 +63,26 @@ final class TraceCollectorTest {
   }
 
   @Test
+  void aCollectorIsReachedThroughTheProxy() throws Exception {
+    HttpServer proxy = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
+    proxy.createContext("/v1/traces", exchange -> respond(exchange, 200));
+    proxy.start();
+    try {
+      OutboundProxies proxies =
+          new OutboundProxies(
+              Map.of("HTTP_PROXY", "127.0.0.1:" + proxy.getAddress().getPort()), new Properties());
+      URI url = URI.create("http://collector.test:4318");
+      assertTrue(
+          new TraceCollector(
+                  url, Map.of("api-key", "secret"), new OutboundTrust(null), proxies, pauses::add)
+              .deliver("batch"));
+      assertEquals(List.of("secret batch"), received);
+    } finally {
+      proxy.stop(0);
+    }
+  }
+
+  @Test
   void headersArePercentDecodedAndThoseForTracesReplaceTheGeneralOnes() {
     assertEquals(
         Map.of("a", "Basic x+y==", "b", "1,2"), headers(" a = Basic%20x+y== ,b=1%2C2,", ""));
@@ -92,7 +114,11 @@ final class TraceCollectorTest {
     try {
       URI url = URI.create("http://127.0.0.1:" + server.getAddress().getPort());
       return new TraceCollector(
-              url, Map.of("api-key", "secret"), new OutboundTrust(null), pauses::add)
+              url,
+              Map.of("api-key", "secret"),
+              new OutboundTrust(null),
+              OutboundProxies.SYSTEM,
+              pauses::add)
           .deliver("batch");
     } finally {
       server.stop(0);

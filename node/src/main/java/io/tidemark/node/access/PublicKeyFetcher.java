@@ -1,6 +1,7 @@
 package io.tidemark.node.access;
 
 import io.tidemark.node.access.jwt.PublishedKeys;
+import io.tidemark.node.support.outbound.OutboundProxies;
 import io.tidemark.node.support.outbound.OutboundTrust;
 import io.tidemark.node.support.outbound.RequestFailure;
 import java.net.URI;
@@ -29,9 +30,15 @@ final class PublicKeyFetcher implements TokenIssuerKeys.Source {
   private static final Set<String> THIS_MACHINE = Set.of("localhost", "127.0.0.1", "[::1]");
 
   private final OutboundTrust trust;
+  private final OutboundProxies proxies;
 
   PublicKeyFetcher(OutboundTrust trust) {
+    this(trust, OutboundProxies.SYSTEM);
+  }
+
+  PublicKeyFetcher(OutboundTrust trust, OutboundProxies proxies) {
     this.trust = trust;
+    this.proxies = proxies;
   }
 
   /** No keys could be fetched; the message says why. */
@@ -94,24 +101,26 @@ final class PublicKeyFetcher implements TokenIssuerKeys.Source {
   }
 
   private HttpResponse<String> get(String address) throws FailedException {
+    URI url = URI.create(address);
     try (HttpClient client =
-        HttpClient.newBuilder()
+        proxies
+            .configure(HttpClient.newBuilder(), url)
             .followRedirects(HttpClient.Redirect.NEVER)
             .sslContext(trust.context())
             .connectTimeout(TIME_MAX)
             .build()) {
       CompletableFuture<HttpResponse<String>> response =
           client.sendAsync(
-              HttpRequest.newBuilder(URI.create(address)).timeout(TIME_MAX).build(),
+              HttpRequest.newBuilder(url).timeout(TIME_MAX).build(),
               BodyHandlers.limiting(BodyHandlers.ofString(), BYTES_MAX));
       try {
         return response.get(TIME_MAX.toMillis(), TimeUnit.MILLISECONDS);
       } catch (ExecutionException e) {
-        throw new FailedException(
-            address, RequestFailure.describe(Objects.requireNonNullElse(e.getCause(), e)));
+        String reason = RequestFailure.describe(Objects.requireNonNullElse(e.getCause(), e));
+        throw new FailedException(address, proxies.explain(reason, url));
       } catch (TimeoutException _) {
-        throw new FailedException(
-            address, "the request timed out after %d s".formatted(TIME_MAX.toSeconds()));
+        String reason = "the request timed out after %d s".formatted(TIME_MAX.toSeconds());
+        throw new FailedException(address, proxies.explain(reason, url));
       } finally {
         response.cancel(true);
         client.shutdownNow();

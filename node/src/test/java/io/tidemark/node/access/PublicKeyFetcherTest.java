@@ -8,10 +8,15 @@ import com.nimbusds.jose.jwk.Curve;
 import com.nimbusds.jose.jwk.JWKSet;
 import com.nimbusds.jose.jwk.gen.ECKeyGenerator;
 import io.tidemark.node.cluster.tls.TestingAuthority;
+import io.tidemark.node.support.outbound.OutboundProxies;
 import io.tidemark.node.support.outbound.OutboundTrust;
 import io.tidemark.node.support.outbound.PrivateServer;
+import io.tidemark.node.support.outbound.TunnelProxy;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Properties;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -39,6 +44,22 @@ final class PublicKeyFetcherTest {
       assertEquals(1, fetch.at(tokenIssuer.url()).size());
       Files.writeString(file, "damaged");
       assertEquals(1, fetch.at(tokenIssuer.url()).size());
+    }
+  }
+
+  @Test
+  void keysAreFetchedThroughAProxyThatAFailureNames() throws Exception {
+    TestingAuthority authority = new TestingAuthority(directory);
+    String keys = new JWKSet(new ECKeyGenerator(Curve.P_256).generate()).toString();
+    try (PrivateServer tokenIssuer = new PrivateServer(authority.https("keys.test"), 200, keys);
+        TunnelProxy proxy = new TunnelProxy(tokenIssuer.port())) {
+      PublicKeyFetcher fetch =
+          new PublicKeyFetcher(
+              new OutboundTrust(authority.file()),
+              new OutboundProxies(Map.of("HTTPS_PROXY", proxy.url()), new Properties()));
+      assertEquals(1, fetch.at("https://keys.test/x").size());
+      assertEquals(List.of("keys.test:443"), proxy.tunnels);
+      assertFails(fetch, "https://blocked.test/x", "of HTTPS_PROXY");
     }
   }
 

@@ -1,5 +1,6 @@
 /**
- * Shared support for a node's HTTPS requests to other systems: trusted CAs and failure messages.
+ * Shared support for a node's HTTPS requests to other systems: trusted CAs, proxies and failure
+ * messages.
  */
 @NullMarked
 package io.tidemark.node.support.outbound;

@@ -59,7 +59,19 @@ final class SdkCalls {
     return explained ? description : "%s (%s)".formatted(description, cause);
   }
 
+  /** An error code shows that the request has passed any proxy. */
   private static String describe(RuntimeException failure) {
+    String reason = reason(failure);
+    boolean arrived =
+        failure instanceof AwsServiceException response
+            && response.awsErrorDetails() != null
+            && response.awsErrorDetails().errorCode() != null;
+    return arrived
+        ? reason
+        : SdkProxies.adviceFor(failure).map(advice -> reason + "; " + advice).orElse(reason);
+  }
+
+  private static String reason(RuntimeException failure) {
     if (failure instanceof AwsServiceException response) {
       AwsErrorDetails error = response.awsErrorDetails();
       String status = "the server responded with " + response.statusCode();

@@ -1,5 +1,6 @@
 package io.tidemark.node.support.objectstore.s3;
 
+import io.tidemark.node.support.outbound.OutboundProxies;
 import io.tidemark.node.support.outbound.OutboundTrust;
 import java.time.Duration;
 import org.apache.hc.client5.http.ssl.DefaultClientTlsStrategy;
@@ -15,17 +16,22 @@ import software.amazon.awssdk.regions.Region;
 import software.amazon.awssdk.retries.api.RetryStrategy;
 import software.amazon.awssdk.services.sts.model.IdpCommunicationErrorException;
 
-/** The connections, trusted CAs, timeouts and retries that a store and its token services share. */
+/**
+ * The connections, trusted CAs, proxies, timeouts and retries that a store and its token services
+ * share.
+ */
 final class SdkTransport implements AutoCloseable {
   private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(2);
   private static final Duration SILENCE_MAX = Duration.ofSeconds(30);
   private static final int ATTEMPTS_MAX = 3;
 
+  private final SdkProxies proxies = new SdkProxies(OutboundProxies.SYSTEM);
   private final SdkHttpClient http;
 
   SdkTransport(OutboundTrust trust) {
     http =
-        Apache5HttpClient.builder()
+        proxies
+            .configure(Apache5HttpClient.builder())
             .connectionTimeout(CONNECT_TIMEOUT)
             .socketTimeout(SILENCE_MAX)
             .expectContinueEnabled(false)
@@ -44,6 +50,7 @@ final class SdkTransport implements AutoCloseable {
             ClientOverrideConfiguration.builder()
                 .retryStrategy(retries())
                 .apiCallAttemptTimeout(SILENCE_MAX)
+                .addExecutionInterceptor(proxies)
                 .build());
   }
 
