@@ -192,6 +192,10 @@
                   <patternset includes="**/*.so"/>
                   <globmapper from="org/lmdbjava/native/*" to="liblmdb-*"/>
                 </unzip>
+                <unzip src="${com.github.jnr:jffi:jar:native}" dest="${home}/native/jffi">
+                  <patternset includes="jni/x86_64-Linux/*,jni/aarch64-Linux/*,jni/Darwin/*"/>
+                  <globmapper from="jni/*" to="*"/>
+                </unzip>
               </target>
             </configuration>
           </execution>

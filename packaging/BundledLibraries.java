@@ -44,7 +44,13 @@ final class BundledLibraries {
 
   /** The libraries whose files in native/ have these prefixes. */
   private static final Map<String, String> NATIVE_PREFIXES =
-      Map.of("org.rocksdb:rocksdbjni", "librocksdb", "org.lmdbjava:native", "liblmdb");
+      Map.of(
+          "org.rocksdb:rocksdbjni",
+          "librocksdb",
+          "org.lmdbjava:native",
+          "liblmdb",
+          "com.github.jnr:jffi-native",
+          "libjffi");
 
   private static final String INTRODUCTION =
       """
@@ -128,7 +134,7 @@ final class BundledLibraries {
       return false;
     }
     accountFor(jar, component);
-    String nativePrefix = NATIVE_PREFIXES.get(group + ":" + name);
+    String nativePrefix = NATIVE_PREFIXES.get(group + ":" + name + classifier);
     for (Path library : filesUnder(home.resolve("native"))) {
       if (nativePrefix != null && library.getFileName().toString().startsWith(nativePrefix)) {
         ObjectNode part = component.withArray("components").addObject().put("type", "file");
