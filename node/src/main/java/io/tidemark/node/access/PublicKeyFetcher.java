@@ -16,6 +16,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
@@ -29,8 +30,14 @@ final class PublicKeyFetcher implements TokenIssuerKeys.Source {
   private static final long BYTES_MAX = 256 << 10;
   private static final Set<String> THIS_MACHINE = Set.of("localhost", "127.0.0.1", "[::1]");
 
+  /** Each fetch runs a few platform threads, which a burst of requests must not use up. */
+  static final int FETCHES_MAX = 16;
+
+  private static final Duration TURN_MAX = Duration.ofSeconds(30);
+
   private final OutboundTrust trust;
   private final OutboundProxies proxies;
+  private final Semaphore turns = new Semaphore(FETCHES_MAX, true);
 
   PublicKeyFetcher(OutboundTrust trust) {
     this(trust, OutboundProxies.SYSTEM);
@@ -70,7 +77,7 @@ final class PublicKeyFetcher implements TokenIssuerKeys.Source {
     if (!isAllowed(address)) {
       throw new FailedException(address, "only https is allowed, or http from localhost");
     }
-    HttpResponse<String> response = get(address);
+    HttpResponse<String> response = getInTurn(address);
     if (response.statusCode() == 401 || response.statusCode() == 403) {
       throw new FailedException(
           address,
@@ -100,7 +107,23 @@ final class PublicKeyFetcher implements TokenIssuerKeys.Source {
     return keys;
   }
 
-  private HttpResponse<String> get(String address) throws FailedException {
+  private HttpResponse<String> getInTurn(String address) throws FailedException {
+    try {
+      if (!turns.tryAcquire(TURN_MAX.toMillis(), TimeUnit.MILLISECONDS)) {
+        throw new FailedException(address, "this node is busy fetching other keys; try again");
+      }
+      try {
+        return get(address);
+      } finally {
+        turns.release();
+      }
+    } catch (InterruptedException _) {
+      Thread.currentThread().interrupt();
+      throw new FailedException(address, "the request was interrupted");
+    }
+  }
+
+  private HttpResponse<String> get(String address) throws FailedException, InterruptedException {
     URI url = URI.create(address);
     try (HttpClient client =
         proxies
@@ -125,9 +148,6 @@ final class PublicKeyFetcher implements TokenIssuerKeys.Source {
         response.cancel(true);
         client.shutdownNow();
       }
-    } catch (InterruptedException _) {
-      Thread.currentThread().interrupt();
-      throw new FailedException(address, "the request was interrupted");
     }
   }
 }

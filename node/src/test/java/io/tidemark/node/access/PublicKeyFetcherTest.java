@@ -7,16 +7,22 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.nimbusds.jose.jwk.Curve;
 import com.nimbusds.jose.jwk.JWKSet;
 import com.nimbusds.jose.jwk.gen.ECKeyGenerator;
+import com.sun.net.httpserver.HttpServer;
 import io.tidemark.node.cluster.tls.TestingAuthority;
 import io.tidemark.node.support.outbound.OutboundProxies;
 import io.tidemark.node.support.outbound.OutboundTrust;
 import io.tidemark.node.support.outbound.PrivateServer;
 import io.tidemark.node.support.outbound.TunnelProxy;
+import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Properties;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -61,6 +67,40 @@ final class PublicKeyFetcherTest {
       assertEquals(List.of("keys.test:443"), proxy.tunnels);
       assertFails(fetch, "https://blocked.test/x", "of HTTPS_PROXY");
     }
+  }
+
+  @Test
+  void aBurstOfFetchesTakesTurns() throws Exception {
+    PublicKeyFetcher fetch = new PublicKeyFetcher(new OutboundTrust(null));
+    CompletableFuture<Void> full = new CompletableFuture<>();
+    AtomicInteger open = new AtomicInteger();
+    AtomicInteger most = new AtomicInteger();
+    HttpServer tokenIssuer = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 100);
+    tokenIssuer.setExecutor(Thread::startVirtualThread);
+    tokenIssuer.createContext(
+        "/",
+        exchange -> {
+          if (most.accumulateAndGet(open.incrementAndGet(), Math::max)
+              == PublicKeyFetcher.FETCHES_MAX) {
+            full.complete(null);
+          }
+          full.join();
+          open.decrementAndGet();
+          exchange.sendResponseHeaders(404, -1);
+          exchange.close();
+        });
+    tokenIssuer.start();
+    String url = "http://127.0.0.1:%d/".formatted(tokenIssuer.getAddress().getPort());
+    try (ExecutorService callers = Executors.newVirtualThreadPerTaskExecutor()) {
+      for (int i = 0; i < 3 * PublicKeyFetcher.FETCHES_MAX; i++) {
+        var _ = callers.submit(() -> fetch.at(url));
+      }
+    } finally {
+      tokenIssuer.stop(0);
+    }
+
+    assertEquals(PublicKeyFetcher.FETCHES_MAX, most.get());
+    assertFails(fetch, url, "refused"); // Every turn was returned.
   }
 
   @Test

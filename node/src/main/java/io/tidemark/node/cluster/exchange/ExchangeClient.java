@@ -159,6 +159,7 @@ public final class ExchangeClient implements AutoCloseable {
   private ManagedChannel connect(HostPort peer) {
     return transport
         .configureClient(NettyChannelBuilder.forAddress(peer.host(), peer.port()))
+        .executor(PeerThreads.SHARED)
         .keepAliveTime(KEEP_ALIVE_MILLIS, TimeUnit.MILLISECONDS)
         .keepAliveTimeout(KEEP_ALIVE_TIMEOUT_MILLIS, TimeUnit.MILLISECONDS)
         .maxInboundMessageSize(RESPONSE_BYTES_MAX)

@@ -27,7 +27,7 @@ public final class ExchangeService {
             : builder;
   }
 
-  /** Keeps gRPC's thread pool, because the server also handles Ratis' calls, which may block. */
+  /** Uses a thread pool, because the server also handles Ratis' calls, which may block. */
   static NettyServerBuilder addTo(
       NettyServerBuilder builder,
       PeerExchange exchange,
@@ -35,6 +35,7 @@ public final class ExchangeService {
       PeerIdentity identity) {
     return transport
         .configureServer(builder)
+        .executor(PeerThreads.SHARED)
         .intercept(new MessageChecksums())
         .intercept(new AddresseeCheck(identity, transport))
         .intercept(new CallerCheck()) // The last interceptor runs first.
