@@ -82,6 +82,7 @@ final class NodeProcess {
   /** Runs a node until it receives a stop signal, and returns the exit code. */
   int run(NodeName name, NodeLimits limits, @Nullable Path outboundCaFile, MemberRun.Launch start)
       throws InterruptedException {
+    CoreDumps.omitMemory();
     LogQueue.use();
     System.setProperty(LOG_LEVEL_PROPERTY, logLevel.name());
     if (logRequests) {
