@@ -18,6 +18,9 @@ public final class Exits implements Checker {
   /** Raft shuts itself down in a process that was paused. */
   private static final Set<Integer> OF_A_PAUSE = Set.of(75);
 
+  /** The JVM aborts if it can't start a thread or reserve direct memory. */
+  private static final Set<Integer> OF_EXHAUSTION = Set.of(134);
+
   /** An entry of the log is not authentic. */
   private static final Set<Integer> OF_TAMPERING = Set.of(70);
 
@@ -70,6 +73,7 @@ public final class Exits implements Checker {
     }
     return switch (fault) {
       case "tamper-log" -> OF_TAMPERING;
+      case "no-threads-failover", "no-threads-hand-over", "no-direct-memory" -> OF_EXHAUSTION;
       case "older-disk" -> OF_AN_OLDER_DISK;
       default -> fault.startsWith("pause-") ? OF_A_PAUSE : Set.of();
     };

@@ -57,6 +57,7 @@ public final class Node {
   private volatile NodeClient service;
   private @Nullable Process process;
   private boolean ended;
+  private volatile String javaOptions = "";
   private CompletableFuture<Long> endedNanos = new CompletableFuture<>();
 
   /**
@@ -254,6 +255,11 @@ public final class Node {
     return Objects.requireNonNull(stalls, "the disks of this run can't stall");
   }
 
+  /** Sets JVM options for later starts. */
+  public void setJavaOptions(String options) {
+    javaOptions = options;
+  }
+
   synchronized void start(String peers, List<String> more) {
     if (isAlive()) {
       throw new IllegalStateException(name + " runs already");
@@ -308,6 +314,9 @@ public final class Node {
             .redirectErrorStream(true)
             .redirectOutput(ProcessBuilder.Redirect.appendTo(output.toFile()));
     builder.environment().keySet().removeIf(variable -> variable.startsWith("TIDEMARK_"));
+    if (!javaOptions.isEmpty()) {
+      builder.environment().put("JDK_JAVA_OPTIONS", javaOptions);
+    }
     Bucket.setCredentials(builder.environment());
     if (hostNames != null) {
       builder.environment().putAll(hostNames.variables());
@@ -341,6 +350,11 @@ public final class Node {
   /** Returns whether the process exists, even if it is paused. */
   public synchronized boolean isAlive() {
     return process != null && process.isAlive();
+  }
+
+  /** Returns the id of its last process. */
+  public synchronized long pid() {
+    return Objects.requireNonNull(process, "it never ran").pid();
   }
 
   /** Returns whether the node reports that it is ready. */

@@ -54,6 +54,8 @@ public record Fault(String name, Need need, Injector injector) {
     SPARE,
     /** A record of what the nodes have fsynced. */
     POWER,
+    /** Limits on a node's threads and memory, and so the pids controller of cgroup v1. */
+    EXHAUSTION,
     /** A cluster that is encrypted, or will be. */
     ENCRYPTION,
     /** A cluster that is never encrypted. */

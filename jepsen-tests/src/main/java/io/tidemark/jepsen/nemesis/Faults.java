@@ -17,6 +17,7 @@ public final class Faults {
               PairedFaults.all(),
               OverloadFaults.all(),
               KernelFaults.all(),
+              ExhaustionFaults.all(),
               CorruptionFaults.all(),
               HistoryFaults.all(),
               SnapshotFaults.all(),

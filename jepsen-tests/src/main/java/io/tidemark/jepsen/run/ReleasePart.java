@@ -45,7 +45,8 @@ record ReleasePart(String name, String script) {
           "power-cut",
           "corruption",
           "mix-encrypted",
-          "sick-*");
+          "sick-*",
+          "exhaustion");
 
   private static final int FORMATIONS = 300;
   private static final int FORMATIONS_PER_PART = 50;

@@ -154,6 +154,7 @@ record ReleaseRun(
             atMost("exits", "slowest_ms.disk-full", 5_000),
             atMost("availability", "failed", 0),
             atMost("availability", "failed_beyond_demand", BEYOND_DEMAND_MAX)),
+        exhaustion(),
         usual("power-cut", 20, List.of("power-cut", "power-cut-all")),
         usual("copies", 10, List.of("twin", "clone")),
         usual("ring", 10, List.of("majorities-ring")).of(Workloads.ALL, 5),
@@ -347,6 +348,19 @@ record ReleaseRun(
             "behind-purged-log");
     return usual("issuers", 4 * faults.size(), faults, atMost("availability", "failed", 0))
         .of(Workloads.ALL, NODES, ISSUERS, CLIENTS);
+  }
+
+  /** A voter that lingers after a hand-over shows only in the next failover. */
+  private static ReleaseRun exhaustion() {
+    List<String> faults =
+        List.of("no-threads-hand-over", "kill-leader", "no-threads-failover", "no-direct-memory");
+    return usual(
+        "exhaustion",
+        faults.size(),
+        faults,
+        atLeast("exits", "exits.no-threads-failover", 1),
+        atLeast("exits", "exits.no-direct-memory", 1),
+        atMost("recovery", "without_reservation.kill-leader", 0));
   }
 
   private static ReleaseRun misrouted() {

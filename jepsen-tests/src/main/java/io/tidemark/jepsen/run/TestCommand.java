@@ -4,6 +4,7 @@ import io.tidemark.jepsen.checker.Verdict;
 import io.tidemark.jepsen.nemesis.Fault;
 import io.tidemark.jepsen.nemesis.Faults;
 import io.tidemark.jepsen.os.Machine;
+import io.tidemark.jepsen.os.ThreadLimit;
 import io.tidemark.jepsen.report.Report;
 import io.tidemark.jepsen.workload.Workloads;
 import java.io.IOException;
@@ -205,6 +206,8 @@ public final class TestCommand implements Callable<Integer> {
       // The faults of sick nodes are so many and so long that they would crowd out the others.
       return Faults.all().stream()
           .filter(fault -> !fault.need().sickens())
+          // A seed must choose the same faults on a machine without cgroup v1.
+          .filter(fault -> fault.need() != Fault.Need.EXHAUSTION)
           .filter(fault -> obstacle(fault, workload, nodes, issuers, encryption).isEmpty())
           .toList();
     }
@@ -256,6 +259,9 @@ public final class TestCommand implements Callable<Integer> {
     }
     if ((fault.need() == Fault.Need.POWER || fault.need().sickens()) && !Machine.hasCompiler()) {
       return Optional.of("requires a C compiler: install gcc and libc6-dev");
+    }
+    if (fault.need() == Fault.Need.EXHAUSTION && !ThreadLimit.isAvailable()) {
+      return Optional.of("requires the pids controller of cgroup v1");
     }
     return Workloads.of(workload).supports(fault.need())
         ? Optional.empty()

@@ -45,6 +45,8 @@ final class SmallCheckersTest {
     expect(Validity.VALID, new Exits(), exit(75, "pause-leader-70s", false));
     expect(Validity.VALID, new Exits(), exit(73, "disk-full", false));
     expect(Validity.INVALID, new Exits(), exit(74, "disk-full", false));
+    expect(Validity.VALID, new Exits(), exit(134, "no-threads-failover", false));
+    expect(Validity.INVALID, new Exits(), exit(134, "kill-leader", false));
     expect(Validity.INVALID, new Exits(), exit(71, "flip-log", true));
     expect(Validity.INVALID, new Exits(), exit(1, "kill-all", false));
     expect(Validity.VALID, new Exits(), exit(1, "flip-log", true));
