@@ -1,10 +1,12 @@
 package io.tidemark.server;
 
+import io.tidemark.http.file.ContainerMemory;
 import io.tidemark.node.config.LoadedConfig;
 import io.tidemark.node.config.NodeConfig;
 import io.tidemark.server.command.ExitCode;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -25,6 +27,9 @@ import picocli.CommandLine.Mixin;
       "    --peers n1=10.0.0.1:7400,n2=10.0.0.2:7400,n3=10.0.0.3:7400"
     })
 final class ServerCommand implements Callable<Integer> {
+  /** The default of the Compose files and the Helm chart. */
+  private static final long CONTAINER_MIB_MIN = 768;
+
   private final Member.Start start;
   private final Map<String, String> environment;
 
@@ -49,7 +54,22 @@ final class ServerCommand implements Callable<Integer> {
     };
   }
 
+  static List<String> memoryWarnings(Optional<ContainerMemory.Usage> container) {
+    return container.stream()
+        .map(usage -> usage.limitBytes() >> 20)
+        .filter(mebibytes -> mebibytes < CONTAINER_MIB_MIN)
+        .map(
+            mebibytes ->
+                ("the container's memory limit is %d MiB, so the node may refuse large"
+                        + " uploads or be killed under load; raise it to at least %d MiB")
+                    .formatted(mebibytes, CONTAINER_MIB_MIN))
+        .toList();
+  }
+
   private int run(NodeConfig valid) throws InterruptedException {
+    ContainerMemory memory = ContainerMemory.ofProcess();
+    process.say(memoryWarnings(memory.usage()));
+    HeapRelease.start(memory);
     Umask.restrict();
     if (valid.masterKeys().file() != null || valid.masterKeys().command() != null) {
       HeapDumps.disableImageDefault();

@@ -4,6 +4,7 @@ import io.tidemark.http.api.file.FileImportReport;
 import io.tidemark.http.api.file.ImportPreview;
 import io.tidemark.http.api.file.RowProblem;
 import io.tidemark.http.api.namespace.ImportResult;
+import io.tidemark.http.file.ContainerMemory;
 import io.tidemark.http.file.FileImport;
 import io.tidemark.http.file.document.FileOptions;
 import io.tidemark.http.file.table.FileLimits;
@@ -40,6 +41,7 @@ final class DocumentsImportCommand implements Callable<Integer> {
   private static final int ROWS_MAX = 500_000;
 
   private static final int TEXT_CHARS_MAX = 128 << 20;
+  private static final String SPLIT = "split it, and import the parts one after another";
   private static final long PROGRESS_NANOS = 1_000_000_000;
 
   @Spec private CommandSpec spec;
@@ -78,10 +80,9 @@ final class DocumentsImportCommand implements Callable<Integer> {
             .with("allow_jump", String.valueOf(allowsJump));
     FileMessages messages = new FileMessages(spec, file.name());
     RegisterClient register = new RegisterClient(client, file.namespace(), messages::notice);
-    FileLimits limits =
-        FileLimits.ofProcess(
-            ROWS_MAX, TEXT_CHARS_MAX, "split it, and import the parts one after another");
-    Progress progress = new Progress(messages);
+    Runnable guard = ContainerMemory.ofProcess().guard();
+    FileLimits limits = FileLimits.ofProcess(ROWS_MAX, TEXT_CHARS_MAX, SPLIT, guard);
+    Progress progress = new Progress(messages, guard);
     try {
       return print(
           new FileImport(register, file.content(), limits, progress).run(options, dryRun),
@@ -92,6 +93,8 @@ final class DocumentsImportCommand implements Callable<Integer> {
       return progress.stop(e.failure());
     } catch (FileImport.LateConflictException e) {
       return progress.stop(Failure.of(ExitCode.CONFLICT, String.valueOf(e.getMessage())));
+    } catch (ContainerMemory.FullException | OutOfMemoryError e) {
+      return progress.stop(FileMessages.outOfMemory(e, SPLIT));
     }
   }
 
@@ -145,11 +148,13 @@ final class DocumentsImportCommand implements Callable<Integer> {
 
   private final class Progress implements FileImport.Listener {
     private final FileMessages messages;
+    private final Runnable guard;
     private long reportedNanos = System.nanoTime();
     private @Nullable String written;
 
-    Progress(FileMessages messages) {
+    Progress(FileMessages messages, Runnable guard) {
       this.messages = messages;
+      this.guard = guard;
     }
 
     @Override
@@ -176,6 +181,9 @@ final class DocumentsImportCommand implements Callable<Integer> {
     }
 
     private void report(String verb, int done, int total) {
+      if (done < total) {
+        guard.run();
+      }
       if (done > 0 && (done == total || System.nanoTime() - reportedNanos >= PROGRESS_NANOS)) {
         messages.notice("%s %d of %d rows".formatted(verb, done, total));
         reportedNanos = System.nanoTime();

@@ -3,6 +3,7 @@ package io.tidemark.tools.document;
 import com.fasterxml.jackson.core.JsonGenerator;
 import io.tidemark.http.api.file.Discrepancy;
 import io.tidemark.http.api.file.ReconciliationReport;
+import io.tidemark.http.file.ContainerMemory;
 import io.tidemark.http.file.document.FileOptions;
 import io.tidemark.http.file.reconcile.ComparedRange;
 import io.tidemark.http.file.reconcile.Reconciliation;
@@ -44,6 +45,8 @@ final class DocumentsReconcileCommand implements Callable<Integer> {
   /** Bounds the number of temporary files. */
   private static final int ROWS_MAX = 10_000_000;
 
+  private static final String SPLIT = "export and compare one period at a time";
+
   @Spec private CommandSpec spec;
   @Mixin private ClientOptions client;
   @Mixin private FileArguments file;
@@ -75,7 +78,7 @@ final class DocumentsReconcileCommand implements Callable<Integer> {
     FileMessages messages = new FileMessages(spec, file.name());
     RegisterClient register = new RegisterClient(client, file.namespace(), messages::notice);
     FileLimits limits =
-        FileLimits.ofProcess(ROWS_MAX, Long.MAX_VALUE, "export and compare one period at a time");
+        FileLimits.ofProcess(ROWS_MAX, Long.MAX_VALUE, SPLIT, ContainerMemory.ofProcess().guard());
     try (Reconciliation reconciliation =
         new Reconciliation(register, file.content(), limits, Reconciliation.Capacity.WITH_DISK)) {
       return print(reconciliation.run(options, range), messages);
@@ -83,6 +86,8 @@ final class DocumentsReconcileCommand implements Callable<Integer> {
       return messages.fail(e);
     } catch (RequestFailedException e) {
       return CommandOutput.fail(spec, e.failure());
+    } catch (ContainerMemory.FullException | OutOfMemoryError e) {
+      return CommandOutput.fail(spec, FileMessages.outOfMemory(e, SPLIT));
     }
   }
 

@@ -138,4 +138,16 @@ record FileMessages(CommandSpec spec, String file) {
                     : "can't read ")
                 + error.getMessage()));
   }
+
+  /** Describes a full heap or container. The advice says how to make the file smaller. */
+  static Failure outOfMemory(Throwable error, String advice) {
+    String cause =
+        error instanceof OutOfMemoryError
+            ? "this command's heap of %d MiB is too small for this file"
+                .formatted(Runtime.getRuntime().maxMemory() >> 20)
+            : error.getMessage();
+    return Failure.of(
+        ExitCode.FAILED,
+        "%s; run the command where it has more memory, or %s".formatted(cause, advice));
+  }
 }

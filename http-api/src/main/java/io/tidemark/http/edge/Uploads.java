@@ -3,6 +3,7 @@ package io.tidemark.http.edge;
 import io.micronaut.http.ServerHttpRequest;
 import io.micronaut.http.exceptions.ContentLengthExceededException;
 import io.tidemark.core.value.TenantId;
+import io.tidemark.http.file.ContainerMemory;
 import io.tidemark.http.problem.HttpProblems;
 import io.tidemark.http.problem.ServerLimits;
 import io.tidemark.node.service.request.Problem;
@@ -90,9 +91,11 @@ public final class Uploads {
   <T> T runOnThread(byte[] file, Work work, Job<T> job) {
     long startNanos = ticker.nanos();
     Runnable requireClient = RunningRequest.clientCheck();
+    Runnable guard = ContainerMemory.ofProcess().guard();
     Runnable deadline =
         () -> {
           requireTime(startNanos);
+          requireMemory(guard);
           if (work == Work.READ) {
             requireClient.run();
           }
@@ -121,6 +124,18 @@ public final class Uploads {
       throw new ProblemException(STOPPING);
     } else if (ticker.nanos() - startNanos > WORK_MAX.toNanos()) {
       throw overloaded("the file took more than %d s".formatted(WORK_MAX.toSeconds()));
+    }
+  }
+
+  private static void requireMemory(Runnable guard) {
+    try {
+      guard.run();
+    } catch (ContainerMemory.FullException e) {
+      throw ProblemException.refused(
+          Problem.Code.BODY_TOO_LARGE,
+          e.getMessage()
+              + "; give the node more memory, split the file, or use the tidemark command outside"
+              + " the node's container");
     }
   }
 

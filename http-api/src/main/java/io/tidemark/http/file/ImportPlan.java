@@ -60,7 +60,15 @@ final class ImportPlan {
   private ImportPreview preview = ImportPreview.EMPTY;
   private boolean onlyJumps;
 
-  private record Checked(DocumentRow row, ImportResult.ImportedId place) {}
+  private record Checked(DocumentRow row, ImportResult.ImportedId place) {
+
+    /** Shares equal strings, because a file's rows are all in memory at once. */
+    static Checked of(DocumentRow row, ImportResult.ImportedId place) {
+      String id = place.id().equals(row.id()) ? row.id() : place.id();
+      return new Checked(
+          row, new ImportResult.ImportedId(id, place.line().intern(), place.value()));
+    }
+  }
 
   ImportPlan(
       RegisterAccess register,
@@ -183,7 +191,7 @@ final class ImportPlan {
           totals.add(result);
           result.warnings().forEach(findings::passOn);
           for (int i = 0; i < batch.rows().size(); i++) {
-            checked.add(new Checked(batch.rows().get(i), result.documents().get(i)));
+            checked.add(Checked.of(batch.rows().get(i), result.documents().get(i)));
           }
           return;
         }

@@ -247,7 +247,8 @@ public final class DocumentFile {
         row.number(),
         id,
         cells.apply(Column.REF),
-        exact == null ? dates.read(row, id) : cells.apply(Column.DATE),
+        // Many rows have the same date, and all may be in memory at once.
+        (exact == null ? dates.read(row, id) : cells.apply(Column.DATE)).intern(),
         isCancelled ? DocumentRow.CANCELLED : state == null ? "" : DocumentRow.ISSUED,
         cells.apply(Column.TRANSACTION),
         isCancelled ? cells.apply(Column.REASON) : "",

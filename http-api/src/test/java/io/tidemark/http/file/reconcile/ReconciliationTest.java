@@ -69,7 +69,7 @@ final class ReconciliationTest {
     return new Reconciliation(
         register,
         new FileContent.InMemory(file.getBytes(UTF_8)),
-        FileLimits.ofProcess(10_000, 1 << 20, ""),
+        FileLimits.ofProcess(10_000, 1 << 20, "", () -> {}),
         new Reconciliation.Capacity(rowsInMemoryMax, 10_000));
   }
 
