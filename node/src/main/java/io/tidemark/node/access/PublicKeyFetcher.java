@@ -33,8 +33,6 @@ final class PublicKeyFetcher implements TokenIssuerKeys.Source {
   /** Each fetch runs a few platform threads, which a burst of requests must not use up. */
   static final int FETCHES_MAX = 16;
 
-  private static final Duration TURN_MAX = Duration.ofSeconds(30);
-
   private final OutboundTrust trust;
   private final OutboundProxies proxies;
   private final Semaphore turns = new Semaphore(FETCHES_MAX, true);
@@ -107,11 +105,10 @@ final class PublicKeyFetcher implements TokenIssuerKeys.Source {
     return keys;
   }
 
+  /** Waits as long as the earlier fetches take, or the same issuers would miss every renewal. */
   private HttpResponse<String> getInTurn(String address) throws FailedException {
     try {
-      if (!turns.tryAcquire(TURN_MAX.toMillis(), TimeUnit.MILLISECONDS)) {
-        throw new FailedException(address, "this node is busy fetching other keys; try again");
-      }
+      turns.acquire();
       try {
         return get(address);
       } finally {
