@@ -3,6 +3,7 @@ package io.tidemark.node.support.objectstore.s3;
 import io.tidemark.node.support.outbound.OutboundProxies;
 import io.tidemark.node.support.outbound.OutboundTrust;
 import java.time.Duration;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
 import org.apache.hc.client5.http.ssl.DefaultClientTlsStrategy;
 import org.apache.hc.client5.http.ssl.TlsSocketStrategy;
 import software.amazon.awssdk.auth.credentials.AwsCredentialsProvider;
@@ -24,11 +25,18 @@ final class SdkTransport implements AutoCloseable {
   private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(2);
   private static final Duration SILENCE_MAX = Duration.ofSeconds(30);
   private static final int ATTEMPTS_MAX = 3;
+  private static final int TIMEOUT_THREADS = 2;
 
   private final SdkProxies proxies = new SdkProxies(OutboundProxies.SYSTEM);
   private final SdkHttpClient http;
 
+  /** Each client would otherwise start threads of its own, and keep them until it is closed. */
+  private final ScheduledThreadPoolExecutor timeouts =
+      new ScheduledThreadPoolExecutor(
+          TIMEOUT_THREADS, Thread.ofPlatform().daemon().name("tidemark-archive-timeout").factory());
+
   SdkTransport(OutboundTrust trust) {
+    timeouts.setRemoveOnCancelPolicy(true);
     http =
         proxies
             .configure(Apache5HttpClient.builder())
@@ -50,6 +58,7 @@ final class SdkTransport implements AutoCloseable {
             ClientOverrideConfiguration.builder()
                 .retryStrategy(retries())
                 .apiCallAttemptTimeout(SILENCE_MAX)
+                .scheduledExecutorService(timeouts)
                 .addExecutionInterceptor(proxies)
                 .build());
   }
@@ -57,6 +66,7 @@ final class SdkTransport implements AutoCloseable {
   @Override
   public void close() {
     http.close();
+    timeouts.shutdownNow();
   }
 
   /**

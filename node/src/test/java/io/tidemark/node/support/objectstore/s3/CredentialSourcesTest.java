@@ -123,6 +123,12 @@ final class CredentialSourcesTest {
     assertRequest(1, "Credential=User/");
   }
 
+  @Test
+  void aClosedStoreLeavesNoThreadOfItsTokenService() throws IOException {
+    assertEquals(LISTED, list(USER + ";[default];role_arn=r;source_profile=user"));
+    assertEquals("", process.leakedThread());
+  }
+
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',

@@ -10,6 +10,7 @@ import java.io.InputStreamReader;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Map;
 import java.util.Properties;
 
@@ -21,6 +22,8 @@ final class StoreProcess implements AutoCloseable {
   static final String LISTED = "listed";
 
   private static final String RESULT = "result: ";
+  private static final String THREADS = "threads";
+  private static final String THREAD_OF_STORE = "(tidemark-archive|sdk|idle-connection)-.*";
 
   private final Process process;
 
@@ -50,10 +53,16 @@ final class StoreProcess implements AutoCloseable {
    * @param properties system properties for this store only, as KEY=VALUE
    */
   String list(String endpoint, String... properties) throws IOException {
-    process
-        .outputWriter(UTF_8)
-        .append(endpoint + " " + String.join(" ", properties) + "\n")
-        .flush();
+    return request(endpoint + " " + String.join(" ", properties));
+  }
+
+  /** Returns the name of a thread that outlives the closed stores, or else an empty string. */
+  String leakedThread() throws IOException {
+    return request(THREADS);
+  }
+
+  private String request(String request) throws IOException {
+    process.outputWriter(UTF_8).append(request + "\n").flush();
     StringBuilder log = new StringBuilder();
     for (String line; (line = process.inputReader(UTF_8).readLine()) != null; ) {
       if (line.startsWith(RESULT)) {
@@ -69,10 +78,14 @@ final class StoreProcess implements AutoCloseable {
     process.destroyForcibly().onExit().join();
   }
 
-  public static void main(String[] arguments) throws IOException {
+  public static void main(String[] arguments) throws IOException, InterruptedException {
     BufferedReader requests = new BufferedReader(new InputStreamReader(System.in, UTF_8));
     Properties initial = System.getProperties();
     for (String line; (line = requests.readLine()) != null; ) {
+      if (line.equals(THREADS)) {
+        System.out.println(RESULT + awaitThreadsOfStores());
+        continue;
+      }
       String[] words = line.strip().split(" ", -1);
       System.setProperties((Properties) initial.clone());
       for (int i = 1; i < words.length; i++) {
@@ -88,5 +101,14 @@ final class StoreProcess implements AutoCloseable {
         System.out.println(RESULT + e.getMessage());
       }
     }
+  }
+
+  private static String awaitThreadsOfStores() throws InterruptedException {
+    for (Thread thread : Thread.getAllStackTraces().keySet()) {
+      if (thread.getName().matches(THREAD_OF_STORE) && !thread.join(Duration.ofSeconds(20))) {
+        return thread.getName();
+      }
+    }
+    return "";
   }
 }
