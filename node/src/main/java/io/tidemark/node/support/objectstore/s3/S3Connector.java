@@ -54,10 +54,16 @@ public final class S3Connector implements Bucket.Connector {
             new CredentialChain(new TokenServices(transport, region)),
             InstantSource.system(),
             RENEWAL_PAUSE);
-    S3ClientBuilder client = transport.configure(S3Client.builder(), region, credentials);
-    endpoint.ifPresent(client::endpointOverride);
-    return new S3Store(
-        bucket, build(client.forcePathStyle(endpoint.isPresent())), credentials, transport);
+    try {
+      S3ClientBuilder client = transport.configure(S3Client.builder(), region, credentials);
+      endpoint.ifPresent(client::endpointOverride);
+      return new S3Store(
+          bucket, build(client.forcePathStyle(endpoint.isPresent())), credentials, transport);
+    } catch (RuntimeException e) {
+      credentials.close();
+      transport.close();
+      throw e;
+    }
   }
 
   private static S3Client build(S3ClientBuilder client) {

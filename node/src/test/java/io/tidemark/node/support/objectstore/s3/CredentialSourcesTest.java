@@ -129,6 +129,13 @@ final class CredentialSourcesTest {
     assertEquals("", process.leakedThread());
   }
 
+  @Test
+  void aStoreThatFailsToOpenLeavesNoThread() throws IOException {
+    String failure = list("[default];a line that is not a property");
+    assertTrue(failure.startsWith("can't open"), failure);
+    assertEquals("", process.leakedThread());
+  }
+
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',
