@@ -51,7 +51,8 @@ public final class LmdbStore implements Store {
 
   /**
    * The map of a process that lacks the address space for the full one. A kernel with 39 address
-   * bits offers 512 GiB, which must also hold the stores that replace this one.
+   * bits offers 512 GiB, which must also hold the stores that replace this one. Unlike the full
+   * map, it can fill up before the row limits are reached.
    */
   private static final long FALLBACK_MAP_BYTES = 64L << 30;
 
@@ -277,7 +278,7 @@ public final class LmdbStore implements Store {
       Path directory, long mapSizeBytes, LmdbException cause) {
     if (cause instanceof Env.MapFullException) {
       return new StoreFailedException(
-          "the live store in %s is full: its map has %d bytes; start the node with a larger map"
+          "the live store in %s is full: its map has %d bytes; restart the node to rebuild it, with more address space if the log warned about that"
               .formatted(directory, mapSizeBytes),
           cause);
     }
