@@ -25,15 +25,12 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.ThreadFactory;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * A member's part in archiving. It runs a writer while this node leads a cluster that archives, and
  * tests whether this node could write. Threads start when needed. Thread-safe.
  */
 public final class Archiver implements ArchiveControl, AutoCloseable {
-  private static final Logger LOG = LoggerFactory.getLogger(Archiver.class);
 
   private static final long CHECK_MILLIS_MAX = 2_000;
   private static final long FLUSH_MILLIS_MAX = 1_000;
