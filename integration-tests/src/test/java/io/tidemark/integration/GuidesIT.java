@@ -45,6 +45,7 @@ final class GuidesIT {
   private static final Duration WEBHOOK_MAX = Duration.ofSeconds(20);
 
   /** The nodes' and the shell's date. In July, {@code late=31d} keeps no earlier year open. */
+  @SuppressWarnings("TimeInStaticInitializer") // Only the year is read, and any later one would do.
   private static final LocalDate TODAY = Year.now(ZoneOffset.UTC).plusYears(1).atMonth(7).atDay(15);
 
   /** The current year in the outputs that the guides show. */

@@ -16,7 +16,7 @@ final class Histories {
     int voters = random.nextBoolean() ? 3 : 5;
     List<Fault> faults = new ArrayList<>();
     for (int left = random.nextInt(3, 13); left > 0; left--) {
-      Condition condition = Condition.values()[random.nextInt(Condition.values().length)];
+      Condition condition = anyOf(Condition.values(), random);
       long fromMillis = random.nextLong(2_400) * ProgressWatch.POLL_MILLIS;
       Fault fault = Fault.of(condition, members(voters, random)).from(fromMillis);
       boolean stays = left <= 2 && random.nextBoolean();
@@ -25,8 +25,12 @@ final class Histories {
               ? fault
               : fault.until(fromMillis + random.nextLong(1, 600) * ProgressWatch.POLL_MILLIS));
     }
-    ArchiveMode archive = ArchiveMode.values()[random.nextInt(ArchiveMode.values().length)];
+    ArchiveMode archive = anyOf(ArchiveMode.values(), random);
     return new Situation(voters, archive, random.nextInt(4) == 0, seed, faults);
+  }
+
+  private static <T> T anyOf(T[] choices, SplittableRandom random) {
+    return choices[random.nextInt(choices.length)];
   }
 
   private static Integer[] members(int voters, SplittableRandom random) {

@@ -21,7 +21,6 @@ import static io.tidemark.node.cluster.leadership.Condition.READS_CRAWL;
 import static io.tidemark.node.cluster.leadership.Condition.READS_HANG;
 import static io.tidemark.node.cluster.leadership.Condition.READS_SLOW;
 import static io.tidemark.node.cluster.leadership.Condition.VERSION_1_2;
-import static io.tidemark.node.cluster.leadership.Situation.Fault.of;
 
 import io.tidemark.node.cluster.leadership.Situation.Fault;
 import java.util.List;
@@ -33,102 +32,116 @@ import java.util.stream.LongStream;
 @SuppressWarnings("ImmutableEnumChecker") // Nothing changes a situation or a test.
 enum Scenario {
   DRAINED_SOLE_WRITER_LEADS(
-      three(of(DRAINED, 1), of(NO_ARCHIVE, 2, 3).from(5_000)).with(SYNC),
+      three(fault(DRAINED, 1), fault(NO_ARCHIVE, 2, 3).from(5_000)).with(SYNC),
       at(12_000, "n2", "n1").and(Scenario::serves).and(at(600_000, "n2", "n1"))),
   DRAINED_SOLE_WRITER_LEAVES_AN_ASYNC_ARCHIVE(
-      three(of(NO_ARCHIVE, 2, 3), of(DRAINED, 1).from(40_000)).with(ASYNC), at(120_000, "n2")),
+      three(fault(NO_ARCHIVE, 2, 3), fault(DRAINED, 1).from(40_000)).with(ASYNC),
+      at(120_000, "n2")),
   SLOW_VOTER_AND_ONE_DOWN_ELECT(
-      three(of(DOWN, 3), of(FSYNC_1300_MILLIS, 2), of(DOWN, 1).from(10_600).until(11_000)),
+      three(fault(DOWN, 3), fault(FSYNC_1300_MILLIS, 2), fault(DOWN, 1).from(10_600).until(11_000)),
       servesBy(10_600, 31_000)),
   VERY_SLOW_VOTER_AND_ONE_DOWN_ELECT(
-      three(of(DOWN, 3), of(FSYNC_3000_MILLIS, 2), of(DOWN, 1).from(10_600).until(11_000)),
+      three(fault(DOWN, 3), fault(FSYNC_3000_MILLIS, 2), fault(DOWN, 1).from(10_600).until(11_000)),
       servesBy(10_600, 31_000)),
 
-  HUNG_LOG_LEAVES(three(of(LOG_HANGS, 1)), servesBy(100, 6_000)),
-  HUNG_LOG_NEEDS_NO_REPORT(three(of(LOG_HANGS, 1), of(NO_REPORTS, 2)), firstAsks(2_500, "n3")),
+  HUNG_LOG_LEAVES(three(fault(LOG_HANGS, 1)), servesBy(100, 6_000)),
+  HUNG_LOG_NEEDS_NO_REPORT(
+      three(fault(LOG_HANGS, 1), fault(NO_REPORTS, 2)), firstAsks(2_500, "n3")),
   HUNG_LOG_PICKS_THE_MOST_CURRENT(
-      three(of(LOG_HANGS, 1), of(FSYNC_400_MILLIS, 2)), firstAsks(3_000, "n3")),
-  HUNG_LOG_AVOIDS_A_DRAINED_VOTER(three(of(LOG_HANGS, 1), of(DRAINED, 2)), firstAsks(2_500, "n3")),
+      three(fault(LOG_HANGS, 1), fault(FSYNC_400_MILLIS, 2)), firstAsks(3_000, "n3")),
+  HUNG_LOG_AVOIDS_A_DRAINED_VOTER(
+      three(fault(LOG_HANGS, 1), fault(DRAINED, 2)), firstAsks(2_500, "n3")),
   HUNG_LOG_LEAVES_AFTER_A_SHARED_PAUSE(
-      three(of(LOG_HANGS, 2, 3).until(3_000), of(LOG_HANGS, 1)), servesBy(100, 12_000)),
+      three(fault(LOG_HANGS, 2, 3).until(3_000), fault(LOG_HANGS, 1)), servesBy(100, 12_000)),
   HUNG_LOG_AND_LOST_ENTRIES_RESIGN(
-      three(of(LOG_HANGS, 1), of(LOSES_LARGE_PACKETS, 1)), servesBy(100, 16_000)),
+      three(fault(LOG_HANGS, 1), fault(LOSES_LARGE_PACKETS, 1)), servesBy(100, 16_000)),
   HUNG_SOLE_WRITER_LEAVES(
-      three(of(NO_ARCHIVE, 2, 3), of(LOG_HANGS, 1).from(40_000)).with(SYNC),
+      three(fault(NO_ARCHIVE, 2, 3), fault(LOG_HANGS, 1).from(40_000)).with(SYNC),
       firstAsks(51_000, "n2")),
   VERY_SLOW_SOLE_WRITER_STAYS(
-      three(of(NO_ARCHIVE, 2, 3), of(FSYNC_3000_MILLIS, 1).from(40_000)).with(SYNC), stays()),
+      three(fault(NO_ARCHIVE, 2, 3), fault(FSYNC_3000_MILLIS, 1).from(40_000)).with(SYNC),
+      Scenario::stays),
   VERY_SLOW_SOLE_WRITER_TAKES_OVER(
-      three(of(FSYNC_3000_MILLIS, 2), of(NO_ARCHIVE, 1, 3).from(20_000)).with(SYNC),
+      three(fault(FSYNC_3000_MILLIS, 2), fault(NO_ARCHIVE, 1, 3).from(20_000)).with(SYNC),
       at(60_000, "n2").and(cluster -> cluster.moves.size() == 1)),
   SHARED_SLOW_FSYNC_STAYS(
-      three(of(FSYNC_3000_MILLIS, 2, 3), of(FSYNC_3000_MILLIS, 1).from(2_500)), stays()),
+      three(fault(FSYNC_3000_MILLIS, 2, 3), fault(FSYNC_3000_MILLIS, 1).from(2_500)),
+      Scenario::stays),
   SLOW_LEADER_WITHOUT_A_BETTER_MAJORITY_STAYS(
-      three(of(FSYNC_400_MILLIS, 3), of(FSYNC_1300_MILLIS, 1).from(20_000)), stays()),
-  SLOW_LOG_LEAVES(three(of(FSYNC_400_MILLIS, 1)), at(15_000, "n2")),
+      three(fault(FSYNC_400_MILLIS, 3), fault(FSYNC_1300_MILLIS, 1).from(20_000)), Scenario::stays),
+  SLOW_LOG_LEAVES(three(fault(FSYNC_400_MILLIS, 1)), at(15_000, "n2")),
 
   HUNG_READS_LEAVE_TO_THE_QUICKER(
-      three(of(READS_HANG, 1).from(10_000), of(READS_SLOW, 2).from(10_000)),
+      three(fault(READS_HANG, 1).from(10_000), fault(READS_SLOW, 2).from(10_000)),
       firstAsks(17_000, "n3")),
   HUNG_READS_LEAVE_AFTER_A_PAUSE_OF_THE_FOLLOWERS(
-      three(of(LOG_HANGS, 2, 3).until(2_600), of(READS_HANG, 1).from(3_000)),
+      three(fault(LOG_HANGS, 2, 3).until(2_600), fault(READS_HANG, 1).from(3_000)),
       cluster -> cluster.runUntil(9_000).elections.size() == 1),
-  OVERLOADED_LEADER_STAYS(three(of(OVERLOADED_AS_LEADER, 1, 2, 3)), stays()),
+  OVERLOADED_LEADER_STAYS(three(fault(OVERLOADED_AS_LEADER, 1, 2, 3)), Scenario::stays),
   ONE_LATE_LINK_IS_NO_OVERLOAD(
-      Situation.of(5, of(READS_SLOW, 1), of(LATE_REPORTS, 5)), at(30_000, "n2")),
+      Situation.of(5, fault(READS_SLOW, 1), fault(LATE_REPORTS, 5)), at(30_000, "n2")),
   SLOW_READS_THAT_REACH_THE_LEADER_FIRST_STAY(
-      three(of(READS_SLOW, 1).from(10_000), of(READS_SLOW, 2, 3).from(15_000)), stays()),
+      three(fault(READS_SLOW, 1).from(10_000), fault(READS_SLOW, 2, 3).from(15_000)),
+      Scenario::stays),
   FAR_BEHIND_LEAVES_DESPITE_A_SLOW_FOLLOWER(
-      three(of(READS_SLOW, 2), of(READS_CRAWL, 1).from(10_000)), at(45_000, "n3")),
+      three(fault(READS_SLOW, 2), fault(READS_CRAWL, 1).from(10_000)), at(45_000, "n3")),
   BEHIND_NEVER_LEAVES_TO_ONE_FURTHER_BEHIND(
-      Situation.of(5, of(NO_ARCHIVE, 3, 4, 5), of(READS_CRAWL, 2), of(READS_CRAWL, 1).from(40_000))
+      Situation.of(
+              5,
+              fault(NO_ARCHIVE, 3, 4, 5),
+              fault(READS_CRAWL, 2),
+              fault(READS_CRAWL, 1).from(40_000))
           .with(SYNC),
-      stays()),
+      Scenario::stays),
   BEHIND_SOLE_WRITER_STAYS(
-      three(of(NO_ARCHIVE, 2, 3), of(READS_CRAWL, 1).from(40_000)).with(SYNC), stays()),
+      three(fault(NO_ARCHIVE, 2, 3), fault(READS_CRAWL, 1).from(40_000)).with(SYNC),
+      Scenario::stays),
   BEHIND_LEAVES_IF_NOBODY_CAN_WRITE(
-      three(of(NO_ARCHIVE, 1, 2, 3), of(READS_CRAWL, 1).from(40_000)).with(SYNC), at(70_000, "n2")),
+      three(fault(NO_ARCHIVE, 1, 2, 3), fault(READS_CRAWL, 1).from(40_000)).with(SYNC),
+      at(70_000, "n2")),
   BEHIND_WAITS_FOR_A_SLOW_TRANSFER(
-      three(of(FSYNC_1300_MILLIS, 2, 3), of(READS_CRAWL, 1).from(10_000)),
+      three(fault(FSYNC_1300_MILLIS, 2, 3), fault(READS_CRAWL, 1).from(10_000)),
       cluster -> cluster.runUntil(120_000).elections.size() == 1),
-  BEHIND_IS_NOT_HANDED_BACK(three(of(READS_CRAWL, 1), of(DRAINED, 2, 3)), at(120_000, "n2")),
+  BEHIND_IS_NOT_HANDED_BACK(three(fault(READS_CRAWL, 1), fault(DRAINED, 2, 3)), at(120_000, "n2")),
   DEFECT_THAT_FOLLOWS_LEADERSHIP_MOVES_RARELY(
-      three(of(CRAWLS_AS_LEADER, 1, 2, 3)),
+      three(fault(CRAWLS_AS_LEADER, 1, 2, 3)),
       cluster -> cluster.runUntil(600_000).moves.size() <= 30),
 
-  LOST_ENTRIES_RESIGN(three(of(LOSES_LARGE_PACKETS, 1)), servesBy(100, 14_000)),
-  CUT_OFF_LEAVES_WITHOUT_A_STATUS(three(of(LOSES_INCOMING_LARGE_PACKETS, 1)), at(15_000, "n2")),
+  LOST_ENTRIES_RESIGN(three(fault(LOSES_LARGE_PACKETS, 1)), servesBy(100, 14_000)),
+  CUT_OFF_LEAVES_WITHOUT_A_STATUS(three(fault(LOSES_INCOMING_LARGE_PACKETS, 1)), at(15_000, "n2")),
   CUT_OFF_LEAVES_TO_FOLLOWERS_THAT_WAIT_FOR_IT(
-      three(of(CLOSED_PORT, 1), of(READS_HANG, 2, 3).until(20_000)),
+      three(fault(CLOSED_PORT, 1), fault(READS_HANG, 2, 3).until(20_000)),
       cluster -> cluster.runUntil(60_000).elections.size() == 1),
   GAVE_WAY_IS_NOT_HANDED_BACK(
-      three(of(CLOSED_PORT, 1).until(20_000), of(DRAINED, 2, 3).from(30_000)),
+      three(fault(CLOSED_PORT, 1).until(20_000), fault(DRAINED, 2, 3).from(30_000)),
       at(590_000, "n2").and(at(620_000, "n2", "n1"))),
 
   ASYNC_ARCHIVE_JUSTIFIES_NO_SLOW_SUCCESSOR(
-      three(of(FSYNC_400_MILLIS, 2), of(NO_ARCHIVE, 1, 3).from(20_000)).with(ASYNC), stays()),
+      three(fault(FSYNC_400_MILLIS, 2), fault(NO_ARCHIVE, 1, 3).from(20_000)).with(ASYNC),
+      Scenario::stays),
   END_OF_AN_OUTAGE_MOVES_NOTHING(
       LongStream.range(20, 50)
-          .mapToObj(end -> three(of(NO_ARCHIVE, 1, 2, 3).until(100 * end)).with(SYNC))
+          .mapToObj(end -> three(fault(NO_ARCHIVE, 1, 2, 3).until(100 * end)).with(SYNC))
           .toList(),
       at(10_000)),
 
   DRAINED_LEADER_SKIPS_A_VOTER_THAT_DOES_NOT_SERVE(
-      three(of(DRAINED, 1, 2), of(VERSION_1_2, 2), of(DOWN, 3)), stays()),
+      three(fault(DRAINED, 1, 2), fault(VERSION_1_2, 2), fault(DOWN, 3)), Scenario::stays),
   SLOW_LEADER_SEES_DRAINED_VOTERS_OF_1_2(
-      three(of(FSYNC_400_MILLIS, 1), of(DRAINED, 2, 3), of(VERSION_1_2, 2, 3)), stays()),
+      three(fault(FSYNC_400_MILLIS, 1), fault(DRAINED, 2, 3), fault(VERSION_1_2, 2, 3)),
+      Scenario::stays),
   LESSER_PAUSE_DELAYS_NO_GRAVER_MOVE(
       three(
-          of(FSYNC_400_MILLIS, 1).until(20_000),
-          of(DRAINED, 2, 3).from(40_000),
-          of(LOG_HANGS, 1).from(60_000)),
+          fault(FSYNC_400_MILLIS, 1).until(20_000),
+          fault(DRAINED, 2, 3).from(40_000),
+          fault(LOG_HANGS, 1).from(60_000)),
       at(60_000, "n2", "n1").and(servesBy(60_100, 66_000))),
 
-  ZONE_WAITS_AND_THEN_MOVES(three(of(IN_PREFERRED_ZONE, 3)), at(25_000).and(at(30_000, "n3"))),
+  ZONE_WAITS_AND_THEN_MOVES(three(fault(IN_PREFERRED_ZONE, 3)), at(25_000).and(at(30_000, "n3"))),
   ZONE_WAITS_LONGER_WHILE_A_VOTER_IS_DOWN(
-      three(of(IN_PREFERRED_ZONE, 3), of(DOWN, 2)), at(295_000).and(at(305_000, "n3"))),
+      three(fault(IN_PREFERRED_ZONE, 3), fault(DOWN, 2)), at(295_000).and(at(305_000, "n3"))),
   ZONE_WAITS_FOR_A_PREDECESSOR_THAT_STILL_SERVES(
-      three(of(IN_PREFERRED_ZONE, 1), of(FSYNC_400_MILLIS, 1).until(20_000)),
+      three(fault(IN_PREFERRED_ZONE, 1), fault(FSYNC_400_MILLIS, 1).until(20_000)),
       at(600_000, "n2").and(at(640_000, "n2", "n1")));
 
   /** Each seed has other election timeouts, and other times for the reports. */
@@ -159,8 +172,12 @@ enum Scenario {
     return Situation.of(3, faults);
   }
 
-  private static Predicate<SimulatedCluster> stays() {
-    return cluster -> cluster.runUntil(120_000).moves.isEmpty();
+  private static Fault fault(Condition condition, Integer... members) {
+    return Fault.of(condition, members);
+  }
+
+  private static boolean stays(SimulatedCluster cluster) {
+    return cluster.runUntil(120_000).moves.isEmpty();
   }
 
   /** Requires that by this time, exactly these members have been elected, in this order. */

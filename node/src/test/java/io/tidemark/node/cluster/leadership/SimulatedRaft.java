@@ -323,7 +323,7 @@ final class SimulatedRaft {
     long waitMillis =
         lateRounds == 0 || delays.length < needed
             ? ELECTION_MILLIS_MAX
-            : 5 * lateRounds * ELECTION_MILLIS_MAX;
+            : 5L * lateRounds * ELECTION_MILLIS_MAX;
     votingUntilMillis = sentMillis + Math.min(majorityMillis, waitMillis);
     campaignMillis = votingUntilMillis;
     if (majorityMillis <= waitMillis) {

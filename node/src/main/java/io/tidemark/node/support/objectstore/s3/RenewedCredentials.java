@@ -150,7 +150,13 @@ final class RenewedCredentials implements AwsCredentialsProvider, SdkAutoCloseab
       nextRenewal.cancel(false);
     }
     if (last != null && !thread.isShutdown()) {
-      nextRenewal = thread.schedule(this::startOrJoin, delay.toMillis(), MILLISECONDS);
+      nextRenewal =
+          thread.schedule(
+              () -> {
+                var _ = startOrJoin();
+              },
+              delay.toMillis(),
+              MILLISECONDS);
     }
   }
 

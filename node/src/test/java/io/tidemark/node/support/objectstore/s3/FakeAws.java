@@ -16,19 +16,9 @@ import java.util.concurrent.CopyOnWriteArrayList;
  * it, and a role whose name contains "refused" is refused.
  */
 final class FakeAws implements AutoCloseable {
-  private static final String STS_CREDENTIALS =
-      """
-      <%1$sResponse><%1$sResult><Credentials><AccessKeyId>%1$s</AccessKeyId>
-      <SecretAccessKey>s</SecretAccessKey><SessionToken>t</SessionToken><Expiration>%2$s</Expiration>
-      </Credentials></%1$sResult></%1$sResponse>\
-      """;
   private static final String STS_REFUSAL =
       "<ErrorResponse><Error><Code>AccessDenied</Code><Message>not"
           + " yours</Message></Error></ErrorResponse>";
-  private static final String SSO_CREDENTIALS =
-      """
-      {"roleCredentials":{"accessKeyId":"Sso","secretAccessKey":"s","sessionToken":"t","expiration":%d}}\
-      """;
 
   /** The target, the credentials and the body of each request. */
   final List<String> requests = new CopyOnWriteArrayList<>();
@@ -68,10 +58,18 @@ final class FakeAws implements AutoCloseable {
   private static String responseTo(String request) {
     Instant expiry = Instant.now().plusSeconds(3_600);
     if (request.contains("Action=")) {
-      return STS_CREDENTIALS.formatted(request.replaceFirst(".*Action=(\\w+).*", "$1"), expiry);
+      return """
+      <%1$sResponse><%1$sResult><Credentials><AccessKeyId>%1$s</AccessKeyId>
+      <SecretAccessKey>s</SecretAccessKey><SessionToken>t</SessionToken><Expiration>%2$s</Expiration>
+      </Credentials></%1$sResult></%1$sResponse>\
+      """
+          .formatted(request.replaceFirst(".*Action=(\\w+).*", "$1"), expiry);
     }
     if (request.startsWith("/federation/")) {
-      return SSO_CREDENTIALS.formatted(expiry.toEpochMilli());
+      return """
+      {"roleCredentials":{"accessKeyId":"Sso","secretAccessKey":"s","sessionToken":"t","expiration":%d}}\
+      """
+          .formatted(expiry.toEpochMilli());
     }
     if (request.startsWith("/token")) {
       return "{\"accessToken\":\"refreshed\",\"expiresIn\":3600}";
