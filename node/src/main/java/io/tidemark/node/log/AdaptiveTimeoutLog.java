@@ -17,6 +17,8 @@ import java.util.function.LongSupplier;
  *       Limit#CHANGE_MILLIS_MAX}. It always gets the time that its submitter asks for.
  *   <li>An entry without a reply extends the timeout only if this node applied other entries
  *       meanwhile. Otherwise the log has stalled or is out of reach, and a retry should come soon.
+ *   <li>The first entry gets the longest timeout. It registers the process, often just after an
+ *       election, when a slow voter has the most to write.
  * </ol>
  *
  * <p>Thread-safe; never blocks.
@@ -40,6 +42,7 @@ public final class AdaptiveTimeoutLog implements LogWriter {
     this.appliedIndex = appliedIndex;
     this.timeoutMillisMax = limits.get(Limit.CHANGE_MILLIS_MAX);
     this.nanos = nanos;
+    this.extendedMillis = timeoutMillisMax;
   }
 
   @Override

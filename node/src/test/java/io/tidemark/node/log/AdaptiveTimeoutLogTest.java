@@ -61,6 +61,12 @@ final class AdaptiveTimeoutLogTest {
   }
 
   @Test
+  void theFirstEntryThatReachesALeaderGetsTheLongestTimeout() {
+    assertEquals(7_000, timeoutAfter(new Submission.Refused("no leader is known"), 0, 0));
+    assertEquals(TIMEOUT_MILLIS, timeoutAfter(COMMITTED, 5, 1));
+  }
+
+  @Test
   void theTimeoutFollowsTheDurationOfCommits() {
     assertEquals(2_400, timeoutAfter(COMMITTED, 1_200, 1));
     assertEquals(TIMEOUT_MILLIS, timeoutAfter(COMMITTED, 5, 1));
@@ -77,6 +83,7 @@ final class AdaptiveTimeoutLogTest {
   void refusalsAndWaitsForTheArchiveLeaveTheTimeoutAsItIs() {
     Submission outage = new Submission.Unknown(ArchiveOutage.detail("the store is down"));
 
+    assertEquals(TIMEOUT_MILLIS, timeoutAfter(COMMITTED, 5, 1));
     assertEquals(TIMEOUT_MILLIS, timeoutAfter(outage, 1_300, 1));
     assertEquals(3_000, timeoutAfter(UNKNOWN, 1_500, 1));
     assertEquals(3_000, timeoutAfter(outage, 2_800, 1));
