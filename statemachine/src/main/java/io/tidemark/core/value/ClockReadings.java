@@ -1,7 +1,6 @@
 package io.tidemark.core.value;
 
-import java.util.HashMap;
-import java.util.List;
+import java.util.Arrays;
 import java.util.Map;
 import java.util.Set;
 
@@ -14,8 +13,10 @@ public final class ClockReadings {
   /** UUIDv7 and ULID carry 48 bits of milliseconds; a later reading is invalid. */
   private static final long MILLIS_MAX = (1L << 48) - 1;
 
+  private static final long UNKNOWN = -1;
+
   private final int majority;
-  private final List<Long> ascending;
+  private final long[] ascending;
 
   /**
    * Combines a node's own clock with those that it read from others. Readings of nodes that don't
@@ -23,11 +24,17 @@ public final class ClockReadings {
    */
   public ClockReadings(
       Set<NodeName> voters, NodeName self, long ownMillis, Map<NodeName, Long> otherMillis) {
-    Map<NodeName, Long> readings = new HashMap<>(otherMillis);
-    readings.put(self, ownMillis);
-    readings.keySet().retainAll(voters);
+    long[] readings = new long[voters.size()];
+    int count = 0;
+    for (NodeName voter : voters) {
+      long millis = voter.equals(self) ? ownMillis : otherMillis.getOrDefault(voter, UNKNOWN);
+      if (isValid(millis)) {
+        readings[count++] = millis;
+      }
+    }
     this.majority = voters.size() / 2 + 1;
-    this.ascending = readings.values().stream().filter(ClockReadings::isValid).sorted().toList();
+    this.ascending = Arrays.copyOf(readings, count);
+    Arrays.sort(ascending);
   }
 
   public static boolean isValid(long millis) {
@@ -38,14 +45,19 @@ public final class ClockReadings {
    * Returns the latest time that a majority of the voters has reached, or 0 if too few were read.
    */
   public long majorityMillis() {
-    return ascending.size() < majority ? 0 : ascending.get(ascending.size() - majority);
+    return ascending.length < majority ? 0 : ascending[ascending.length - majority];
   }
 
   /**
    * Returns whether a majority of the voters' clocks agrees with this time, within the tolerance.
    */
   public boolean confirm(long millis) {
-    return ascending.stream().filter(read -> Math.abs(read - millis) <= TOLERANCE_MILLIS).count()
-        >= majority;
+    int agreeing = 0;
+    for (long read : ascending) {
+      if (Math.abs(read - millis) <= TOLERANCE_MILLIS) {
+        agreeing++;
+      }
+    }
+    return agreeing >= majority;
   }
 }
