@@ -7,8 +7,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The versions of the history. Each commit that changes it starts a new generation, whose number is
- * also stored in LMDB. So a reader can find the version that belongs to its LMDB transaction
- * without a lock.
+ * part of LMDB's {@link StoreHeader}. So a reader can find the version that belongs to its LMDB
+ * transaction without a lock.
  *
  * <p>Only {@link #acquire} and {@link #acquireCurrent} are thread-safe; all other methods need the
  * store's write lock.
@@ -64,7 +64,7 @@ final class History {
   long prepare(Map<byte[], byte[]> changes, HistoryTotals totals) {
     long generation = current.generation() + 1;
     if (overlay == null) {
-      database.write(changes, totals);
+      database.write(changes);
       prepared = version(generation, totals, changes);
     } else {
       overlay.add(generation, changes);
@@ -82,9 +82,9 @@ final class History {
     }
   }
 
-  /** Stops writing to RocksDB, so that a checkpoint of it stands at exactly this log index. */
+  /** Stores the totals and stops writing, so that a checkpoint stands at exactly this log index. */
   void freeze(long index) {
-    database.write(Map.of(), new HistoryTotals(index, current.totals().tables()));
+    database.writeTotals(new HistoryTotals(index, current.totals().tables()));
     overlay = new Overlay();
   }
 
@@ -96,7 +96,7 @@ final class History {
   /** Writes the changes that were held back, and resumes writing to RocksDB. */
   void thaw() {
     Map<byte[], byte[]> changes = Objects.requireNonNull(overlay).latest();
-    database.write(changes, current.totals());
+    database.write(changes);
     overlay = null;
     replaceCurrent(version(current.generation(), current.totals(), changes));
   }

@@ -9,9 +9,9 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The metadata that is written with every batch of history rows.
+ * The history's metadata. A live store keeps it in memory, and writes it into each checkpoint.
  *
- * @param index the log index that the history had reached when the batch was written
+ * @param index the log index that the history has reached
  * @param tables the totals of the tables that have rows, by tag
  */
 public record HistoryTotals(long index, Map<Integer, TableTotals> tables) {

@@ -14,7 +14,6 @@ import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BooleanSupplier;
@@ -114,7 +113,7 @@ public final class HybridStore implements Store {
     try {
       rocks = RocksDatabase.open(historyIn(directory), mode, dataKey);
       if (mode == RocksDatabase.Mode.CREATE) {
-        rocks.write(Map.of(), HistoryTotals.EMPTY);
+        rocks.writeTotals(HistoryTotals.EMPTY);
       }
       return new HybridStore(lmdb, rocks, isHistory, dataKey);
     } catch (RuntimeException e) {

@@ -28,11 +28,6 @@ final class LastRecord<V> {
     this.decoding = decoding;
   }
 
-  /** Primes the cache. The bytes must decode to exactly this record. */
-  void expect(byte[] bytes, V record) {
-    last = new Decoded<>(bytes, record);
-  }
-
   V decode(byte[] bytes) {
     Decoded<V> known = last;
     if (known == null || !Arrays.equals(known.bytes, bytes)) {

@@ -1,7 +1,5 @@
 package io.tidemark.store;
 
-import io.tidemark.core.state.ClusterRecord;
-import io.tidemark.encoding.RecordEncoding;
 import io.tidemark.encoding.Schema;
 import io.tidemark.encoding.TableEncoding;
 import java.nio.ByteBuffer;
@@ -13,14 +11,10 @@ import org.lmdbjava.Env;
 /**
  * The databases of the environment. Keys are compared as unsigned bytes.
  *
- * @param meta the cluster's record
+ * @param meta the version of the {@link StoreHeader}
  * @param tables one for each table of the schema, in its order
  */
-record LmdbDatabases(
-    Schema schema,
-    Dbi<ByteBuffer> meta,
-    LastRecord<ClusterRecord> cluster,
-    List<OfTable<?, ?>> tables) {
+record LmdbDatabases(Schema schema, Dbi<ByteBuffer> meta, List<OfTable<?, ?>> tables) {
   /** A table's database and encoding. */
   record OfTable<K extends Comparable<? super K>, V>(
       Dbi<ByteBuffer> rows, TableEncoding<K, V> encoding, LastRecord<V> records) {
@@ -33,7 +27,6 @@ record LmdbDatabases(
     return new LmdbDatabases(
         schema,
         open(env, "meta"),
-        new LastRecord<>(RecordEncoding::decodeCluster),
         schema.stored().stream()
             .<OfTable<?, ?>>map(table -> new OfTable<>(open(env, table.id().name()), table))
             .toList());

@@ -75,6 +75,12 @@ public final class LmdbStore implements Store {
 
   private final Queue<ByteBuffer> keyBuffers = new ConcurrentLinkedQueue<>();
 
+  /** The header of the latest commit. */
+  private volatile StoreHeader committed = StoreHeader.EMPTY;
+
+  /** The header of the latest write, set before its commit, which may fail. */
+  private volatile StoreHeader prepared = StoreHeader.EMPTY;
+
   private LmdbStore(
       Path directory,
       long mapSizeBytes,
@@ -182,7 +188,36 @@ public final class LmdbStore implements Store {
   }
 
   <R> R readTables(Function<? super LmdbTables, R> query) {
-    return lock.reading(() -> storing(() -> readers.read(txn -> in(txn, query))));
+    return lock.reading(
+        () ->
+            storing(() -> readers.read(txn -> in(txn, tables -> query.apply(begin(txn, tables))))));
+  }
+
+  /**
+   * Finds a reader's header. If a writer has replaced it, the reader moves to the latest commit.
+   */
+  private LmdbTables begin(Txn<ByteBuffer> txn, LmdbTables tables) {
+    long replaced = -1;
+    while (true) {
+      long version = tables.headerVersion();
+      if (version <= replaced) {
+        throw new StoreFailedException(
+            "the live store in %s has lost a commit; check the disk, and start the node again"
+                .formatted(directory));
+      }
+      // In this order, because a header is committed before the next one is prepared.
+      StoreHeader header = prepared;
+      if (header.version() != version) {
+        header = committed;
+      }
+      if (header.version() == version) {
+        tables.begin(header);
+        return tables;
+      }
+      replaced = version;
+      txn.reset();
+      txn.renew();
+    }
   }
 
   @Override
@@ -199,16 +234,24 @@ public final class LmdbStore implements Store {
         () -> {
           try (Txn<ByteBuffer> txn = storing(env::txnWrite)) {
             heads.begin();
-            R result = in(txn, change);
+            R result = in(txn, tables -> prepare(tables, change));
             storing(
                 () -> {
                   txn.commit();
                   return txn;
                 });
+            committed = prepared;
             heads.committed();
             return result;
           }
         });
+  }
+
+  private <R> R prepare(LmdbTables tables, Function<? super LmdbTables, R> change) {
+    tables.begin(committed);
+    R result = change.apply(tables);
+    prepared = tables.finish();
+    return result;
   }
 
   @Override

@@ -5,8 +5,6 @@ import io.tidemark.core.state.ClusterRecord;
 import io.tidemark.core.state.Table;
 import io.tidemark.core.state.TableId;
 import io.tidemark.core.state.Tables;
-import io.tidemark.encoding.RecordEncoding;
-import io.tidemark.encoding.Schema;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
@@ -16,7 +14,7 @@ import org.lmdbjava.Txn;
 /** The tables inside one transaction of a {@link LmdbStore}. Used by one thread. */
 final class LmdbTables implements Tables {
 
-  private static final byte[] HISTORY_GENERATION = "history".getBytes(StandardCharsets.US_ASCII);
+  private static final byte[] HEADER_VERSION = "version".getBytes(StandardCharsets.US_ASCII);
 
   private final LmdbStore store;
   private final LmdbDatabases databases;
@@ -24,7 +22,7 @@ final class LmdbTables implements Tables {
   private final Scope scope;
   private final ByteBuffer keyBuffer;
   private final LmdbRows meta;
-  private final Rows cluster;
+  private StoreHeader header = StoreHeader.EMPTY;
 
   /** In schema order; each table is opened lazily. */
   private final @Nullable EncodedTable<?, ?>[] tables;
@@ -41,24 +39,23 @@ final class LmdbTables implements Tables {
     this.scope = scope;
     this.keyBuffer = keyBuffer;
     this.meta = rows(databases.meta());
-    this.cluster = store.encrypted(meta, Schema.CLUSTER_TAG, scope.isWritable());
     this.tables = new EncodedTable<?, ?>[databases.tables().size()];
   }
 
   @Override
   public ClusterRecord cluster() {
-    byte[] record = cluster.get(RecordEncoding.clusterKey());
-    if (record == null) {
+    scope.checkReadable();
+    ClusterRecord cluster = header.cluster();
+    if (cluster == null) {
       throw new BrokenInvariantException("the live store holds no cluster");
     }
-    return databases.cluster().decode(record);
+    return cluster;
   }
 
   @Override
   public void putCluster(ClusterRecord cluster) {
-    byte[] bytes = RecordEncoding.encode(cluster);
-    databases.cluster().expect(bytes, cluster);
-    this.cluster.put(RecordEncoding.clusterKey(), bytes);
+    scope.checkWritable();
+    header = new StoreHeader(header.version(), cluster, header.historyGeneration());
   }
 
   @Override
@@ -88,12 +85,29 @@ final class LmdbTables implements Tables {
 
   /** Returns the generation of the history that belongs to these tables; see {@link History}. */
   long historyGeneration() {
-    byte[] stored = meta.get(HISTORY_GENERATION);
-    return stored == null ? 0 : ByteBuffer.wrap(stored).getLong();
+    return header.historyGeneration();
   }
 
   void putHistoryGeneration(long generation) {
-    meta.put(HISTORY_GENERATION, ByteBuffer.allocate(Long.BYTES).putLong(generation).array());
+    header = new StoreHeader(header.version(), header.cluster(), generation);
+  }
+
+  /** Returns the version of the header that belongs to this transaction's rows. */
+  long headerVersion() {
+    byte[] stored = meta.get(HEADER_VERSION);
+    return stored == null ? StoreHeader.EMPTY.version() : ByteBuffer.wrap(stored).getLong();
+  }
+
+  /** Sets the header of that version. Must be called before the tables are used. */
+  void begin(StoreHeader committed) {
+    header = committed;
+  }
+
+  /** Ends a write, and returns the header that readers see once it is committed. */
+  StoreHeader finish() {
+    long version = header.version() + 1;
+    meta.put(HEADER_VERSION, ByteBuffer.allocate(Long.BYTES).putLong(version).array());
+    return new StoreHeader(version, header.cluster(), header.historyGeneration());
   }
 
   private LmdbRows rows(Dbi<ByteBuffer> database) {

@@ -92,7 +92,7 @@ final class RocksDatabase implements AutoCloseable {
         : new EncryptedRows(rows, cipher, Objects.requireNonNull(directory.getParent()), heads);
   }
 
-  /** Returns the totals that were stored with the latest batch. */
+  /** Returns the totals that were stored last. They match the rows only in a checkpoint. */
   HistoryTotals totals() {
     try (Reader reader = new Reader()) {
       byte[] stored = reader.get(HistoryTotals.KEY);
@@ -105,15 +105,21 @@ final class RocksDatabase implements AutoCloseable {
     }
   }
 
-  /** Writes the changes and the resulting totals atomically. */
-  void write(Map<byte[], byte[]> changes, HistoryTotals totals) {
+  void writeTotals(HistoryTotals totals) {
+    // The hash of a small table would reveal its rows.
+    RowCipher cipher = cipherOf(HistoryTotals.KEY[0]);
+    byte[] encoded = totals.encode();
+    write(
+        Map.of(
+            HistoryTotals.KEY,
+            cipher == null
+                ? encoded
+                : cipher.encrypt(HistoryTotals.KEY, HistoryTotals.KEY, encoded)));
+  }
+
+  /** Writes the changes atomically. */
+  void write(Map<byte[], byte[]> changes) {
     try (WriteBatch batch = new WriteBatch()) {
-      // The hash of a small table would reveal its rows.
-      RowCipher cipher = cipherOf(HistoryTotals.KEY[0]);
-      byte[] encoded = totals.encode();
-      batch.put(
-          HistoryTotals.KEY,
-          cipher == null ? encoded : cipher.encrypt(HistoryTotals.KEY, HistoryTotals.KEY, encoded));
       for (Map.Entry<byte[], byte[]> change : changes.entrySet()) {
         if (change.getValue().length == 0) {
           batch.delete(change.getKey());

@@ -9,7 +9,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Map;
 import java.util.NavigableMap;
 import java.util.NavigableSet;
 import java.util.Random;
@@ -43,7 +42,7 @@ final class EmptyRangesTest {
   @BeforeEach
   void open() {
     database = RocksDatabase.open(directory.resolve("history"), RocksDatabase.Mode.CREATE, null);
-    database.write(Map.of(), HistoryTotals.EMPTY);
+    database.writeTotals(HistoryTotals.EMPTY);
     history = new History(database);
   }
 

@@ -203,7 +203,7 @@ final class HybridStoreTest extends StoreConformance {
               EventRecord.TABLE.tag(), Schema.CURRENT.encodingOf(EventRecord.TABLE).encodeKey(0L));
       Map<byte[], byte[]> changes = new TreeMap<>(Arrays::compareUnsigned);
       changes.put(key, new byte[] {1});
-      database.write(changes, database.totals());
+      database.write(changes);
       assertDoesNotThrow(() -> database.checkpoint(reopened.resolve("changed")));
     }
     try (CheckpointReader checkpoint = CheckpointReader.open(reopened.resolve("changed"), null)) {

@@ -9,7 +9,6 @@ import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -28,7 +27,7 @@ final class RocksOptionsTest {
     Path checkpoint = directory.resolve("checkpoint");
     try (RocksDatabase database =
         RocksDatabase.open(directory.resolve("history"), RocksDatabase.Mode.CREATE, key)) {
-      database.write(Map.of(), HistoryTotals.EMPTY);
+      database.writeTotals(HistoryTotals.EMPTY);
       database.checkpoint(checkpoint);
     }
 

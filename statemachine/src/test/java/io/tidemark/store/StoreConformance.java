@@ -21,6 +21,7 @@ import io.tidemark.core.state.Table;
 import io.tidemark.core.state.Tables;
 import io.tidemark.core.state.View;
 import io.tidemark.core.value.IncarnationNumber;
+import io.tidemark.core.value.LogPosition;
 import io.tidemark.core.value.PeriodLabel;
 import io.tidemark.core.value.TenantId;
 import io.tidemark.core.value.TimeWindow;
@@ -259,6 +260,44 @@ abstract class StoreConformance {
     committed.countDown();
     get(reader);
     assertEquals(Optional.of(mark(2)), stored(store, line("a", 1, "")));
+  }
+
+  @Test
+  void readersSeeTheClusterAndTheRowsOfOneCommitWhileWritesCommitAndFail() throws Exception {
+    store.writeOnly(tables -> ReplicatedState.begin(tables, CLUSTER_ID));
+    store.writeOnly(tables -> applyIndex(tables, 0));
+    Future<?> writer =
+        threads.submit(
+            () -> {
+              for (long next = 1; next <= 2_000; next++) {
+                long index = next;
+                assertThrows(
+                    IllegalStateException.class,
+                    () ->
+                        store.writeOnly(
+                            tables -> {
+                              ReplicatedState.advance(tables, new LogPosition(1, 2 * index));
+                              throw new IllegalStateException("on purpose");
+                            }));
+                store.writeOnly(tables -> applyIndex(tables, index));
+              }
+            });
+    while (!writer.isDone()) {
+      store.read(
+          view -> {
+            assertEquals(
+                mark(view.cluster().applied().index()),
+                view.table(LineRecord.TABLE).get(line("a", 1, "")));
+            return true;
+          });
+    }
+    writer.get();
+    assertEquals(2_000, store.read(View::cluster).applied().index());
+  }
+
+  private static void applyIndex(Tables tables, long index) {
+    ReplicatedState.advance(tables, new LogPosition(1, index));
+    tables.table(LineRecord.TABLE).put(line("a", 1, ""), mark(index));
   }
 
   @Test

@@ -104,7 +104,8 @@ final class TamperedRowTest {
             totals.put(
                 table.tag(), TableTotals.EMPTY.plus(HistoryTables.key(table.tag(), KEY), RECORD));
           });
-      database.write(changes, new HistoryTotals(0, totals));
+      database.write(changes);
+      database.writeTotals(new HistoryTotals(0, totals));
       History history = new History(database);
       try {
         HistoryTransaction transaction =
