@@ -154,7 +154,12 @@ final class GenerateTest extends SharedServer {
         "text/html,*/*;q=0.1|application/json",
         "application/json;q=0, */*|text/plain",
         "TEXT/PLAIN; charset=utf-8|text/plain",
-        "nonsense|application/json"
+        "nonsense|application/json",
+        "text/html, image/gif, image/jpeg, *; q=.2, */*; q=.2|application/json",
+        "application/json;q=.2, text/plain;q=0.33333|text/plain",
+        "text/html, text/plain;q=high|text/plain",
+        "application/json;q=.0, */*|text/plain",
+        "text/html;q=.9|application/json"
       })
   void theCallersPreferenceIsHonoured(String accept, String contentType) throws Exception {
     Reply reply = server.post("/generate", "{}", "Accept", accept);

@@ -5,17 +5,25 @@ import io.tidemark.node.service.request.ProblemException;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** Content negotiation by the {@code Accept} header (RFC 9110 section 12.5.1). */
 public final class ContentNegotiation {
+
+  /** Wider than the RFC's grammar, because Java 8 sends {@code q=.2}. */
+  private static final Pattern DECIMAL = Pattern.compile("[0-9]+(\\.[0-9]*)?|\\.[0-9]+");
+
+  private static final Pattern STANDARD_QUALITY =
+      Pattern.compile("0(\\.[0-9]{0,3})?|1(\\.0{0,3})?");
 
   private ContentNegotiation() {}
 
   /**
    * Returns the offered media type that the client prefers.
    *
-   * @param header null if absent; malformed elements are ignored
+   * @param header null if absent. Malformed types are ignored, and an unreadable quality counts as
+   *     1. A header without any well-formed element excludes nothing
    * @param offers media types without parameters, in the server's order of preference
    * @return empty if the client accepts none
    */
@@ -28,10 +36,7 @@ public final class ContentNegotiation {
             .map(Range::parse)
             .flatMap(Optional::stream)
             .toList();
-    if (ranges.isEmpty()) {
-      return Optional.of(offers.getFirst());
-    }
-    String best = null;
+    String best = ranges.stream().anyMatch(Range::wellFormed) ? null : offers.getFirst();
     double bestQuality = 0;
     for (String offer : offers) {
       double quality = qualityOf(offer, ranges);
@@ -74,7 +79,7 @@ public final class ContentNegotiation {
   }
 
   /** One element of the header; parameters other than the quality don't narrow it. */
-  private record Range(String type, String subtype, double quality) {
+  private record Range(String type, String subtype, double quality, boolean wellFormed) {
 
     static Optional<Range> parse(String element) {
       String[] parts = element.split(";", -1);
@@ -82,18 +87,17 @@ public final class ContentNegotiation {
       if (names.length != 2 || names[0].isEmpty() || names[1].isEmpty()) {
         return Optional.empty();
       }
-      double quality = 1;
+      String value = "1";
       for (int i = 1; i < parts.length; i++) {
         String parameter = parts[i].strip().toLowerCase(Locale.ROOT);
         if (parameter.startsWith("q=")) {
-          String value = parameter.substring(2);
-          if (!value.matches("0(\\.[0-9]{0,3})?|1(\\.0{0,3})?")) {
-            return Optional.empty();
-          }
-          quality = Double.parseDouble(value);
+          value = parameter.substring(2);
         }
       }
-      return Optional.of(new Range(names[0], names[1], quality));
+      double quality =
+          DECIMAL.matcher(value).matches() ? Math.min(1, Double.parseDouble(value)) : 1;
+      return Optional.of(
+          new Range(names[0], names[1], quality, STANDARD_QUALITY.matcher(value).matches()));
     }
 
     boolean matches(String offer) {
