@@ -98,4 +98,33 @@ final class MistakenRequestsTest extends RegisterServer {
 
     assertEquals("N01", id(generate("a", "ref=r&order=8812")));
   }
+
+  @Test
+  void aRefFromAMissingValueOrWithOuterWhitespaceGetsAWarningButItsReplayDoesNot()
+      throws Exception {
+    gapless("a", "N{seq:2}");
+    for (String ref :
+        List.of("order-undefined", "null", "shop/None", "%3Cnil%3E", "1%0D", "%201", "1%C2%A0")) {
+      JsonNode first = ok(generate("a", "ref=" + ref));
+      assertEquals(1, first.path("warnings").size(), ref);
+      JsonNode replay = ok(generate("a", "ref=" + ref));
+      assertEquals(first.path("id"), replay.path("id"));
+      assertFalse(replay.has("warnings"), ref);
+    }
+    for (String ref : List.of("order%201", "annulled-1", "vanilla", "nullable", "discount-none")) {
+      assertFalse(ok(generate("a", "ref=" + ref)).has("warnings"), ref);
+    }
+  }
+
+  @Test
+  void aTransactionIdOrAnIdempotencyKeyFromAMissingValueGetsAWarning() throws Exception {
+    gapless("a", "N{seq:2}");
+    String item = "{'namespace':'a'}";
+
+    assertTrue(
+        ok(open("order-undefined", item)).path("warnings").toString().contains("'undefined'"));
+    assertEquals(0, ok(open("order-undefined", item)).path("warnings").size());
+    assertTrue(ok(server.post("/generate", "{}", "Idempotency-Key", "pay-null")).has("warnings"));
+    assertFalse(ok(server.post("/generate", "{}", "Idempotency-Key", "pay-null")).has("warnings"));
+  }
 }

@@ -101,7 +101,7 @@ public final class GenerateCommand implements Callable<Integer> {
             new GenerateRequest(
                 namespace, format, ref, date, series, count, corrects.id(), corrects.namespace()));
     // The plain text format has no room for a document's state, or for warnings.
-    boolean plain = !json && ref == null && series == null;
+    boolean plain = !json && ref == null && series == null && date == null && key == null;
     // A retry only burns IDs, which is harmless.
     ApiCall call =
         new ApiCall("POST", "/v1/generate", body, plain ? "text/plain" : "application/json", true);

@@ -1,10 +1,10 @@
 package io.tidemark.tools.namespace;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
 import io.tidemark.http.api.namespace.ContinueRequest;
 import io.tidemark.tools.client.ApiCall;
 import io.tidemark.tools.client.ClientOptions;
 import io.tidemark.tools.client.MayBeEmpty;
+import io.tidemark.tools.output.Fields;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -53,12 +53,12 @@ final class NamespaceContinueCommand implements Callable<Integer> {
   private boolean dryRun;
 
   @Override
-  public Integer call() throws JsonProcessingException {
+  public Integer call() {
     ApiCall call =
         ApiCall.idempotent(
             "POST",
             NamespacePath.of(name) + "/continue",
             new ContinueRequest(after, reason, dryRun ? true : null));
-    return RuleOutput.print(spec, client, client.call(call));
+    return Fields.printWithWarnings(spec, client, client.call(call));
   }
 }

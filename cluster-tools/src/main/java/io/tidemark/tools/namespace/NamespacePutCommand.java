@@ -1,8 +1,8 @@
 package io.tidemark.tools.namespace;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
 import io.tidemark.tools.client.ApiCall;
 import io.tidemark.tools.client.ClientOptions;
+import io.tidemark.tools.output.Fields;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
@@ -108,7 +108,7 @@ final class NamespacePutCommand implements Callable<Integer> {
   }
 
   @Override
-  public Integer call() throws JsonProcessingException {
+  public Integer call() {
     String rule;
     try {
       rule = RuleFields.json(neverIssued ? withNeverIssued(fields) : fields);
@@ -122,7 +122,7 @@ final class NamespacePutCommand implements Callable<Integer> {
     } else if (given != null && given.createOnly) {
       call = call.withHeader("If-None-Match", "*");
     }
-    return RuleOutput.print(spec, client, client.call(call));
+    return Fields.printWithWarnings(spec, client, client.call(call));
   }
 
   private static List<String> withNeverIssued(List<String> fields) {

@@ -1,10 +1,10 @@
 package io.tidemark.tools.namespace;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
 import io.tidemark.http.api.namespace.RaiseRequest;
 import io.tidemark.tools.client.ApiCall;
 import io.tidemark.tools.client.ClientOptions;
 import io.tidemark.tools.client.MayBeEmpty;
+import io.tidemark.tools.output.Fields;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -57,13 +57,13 @@ final class NamespaceRaiseCommand implements Callable<Integer> {
   private boolean dryRun;
 
   @Override
-  public Integer call() throws JsonProcessingException {
+  public Integer call() {
     String path = NamespacePath.of(name) + "/raise";
     RaiseRequest request = new RaiseRequest(to, period, series, reason, dryRun ? true : null);
     ApiCall call =
         dryRun
             ? ApiCall.idempotent("POST", path, request)
             : ApiCall.mutation("POST", path, request);
-    return RuleOutput.print(spec, client, client.call(call));
+    return Fields.printWithWarnings(spec, client, client.call(call));
   }
 }

@@ -1,8 +1,8 @@
 package io.tidemark.tools.namespace;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
 import io.tidemark.tools.client.ApiCall;
 import io.tidemark.tools.client.ClientOptions;
+import io.tidemark.tools.output.Fields;
 import java.util.List;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
@@ -52,7 +52,7 @@ final class NamespaceSetCommand implements Callable<Integer> {
   private @Nullable Long generation;
 
   @Override
-  public Integer call() throws JsonProcessingException {
+  public Integer call() {
     String patch;
     try {
       patch = RuleFields.json(fields);
@@ -63,6 +63,6 @@ final class NamespaceSetCommand implements Callable<Integer> {
     if (generation != null) {
       call = call.withHeader("If-Match", "\"%d\"".formatted(generation));
     }
-    return RuleOutput.print(spec, client, client.call(call));
+    return Fields.printWithWarnings(spec, client, client.call(call));
   }
 }

@@ -6,9 +6,8 @@ import io.tidemark.http.json.ApiJson;
 import io.tidemark.server.command.ExitCode;
 import io.tidemark.tools.client.ApiResult;
 import io.tidemark.tools.client.ClientOptions;
-import java.util.ArrayList;
+import java.io.PrintWriter;
 import java.util.List;
-import java.util.Map;
 import picocli.CommandLine.Model.CommandSpec;
 
 /** Prints a JSON object response, one line per field. */
@@ -31,18 +30,36 @@ public final class Fields {
     return ExitCode.OK.code();
   }
 
-  private static List<List<String>> rows(ApiResult.Response response) {
-    List<List<String>> rows = new ArrayList<>();
-    try {
-      for (Map.Entry<String, JsonNode> field :
-          ApiJson.MAPPER.readTree(response.text()).properties()) {
-        rows.add(List.of(field.getKey(), text(field.getValue())));
+  /**
+   * Like {@link #print}, and repeats the response's warnings on standard error, where they are
+   * visible even if a script discards the output.
+   */
+  public static int printWithWarnings(CommandSpec spec, ClientOptions client, ApiResult result) {
+    int exitCode = print(spec, client, result);
+    if (result instanceof ApiResult.Response response && response.succeeded()) {
+      PrintWriter err = spec.commandLine().getErr();
+      for (JsonNode warning : json(response).path("warnings")) {
+        err.println("warning: " + warning.asText());
       }
+      err.flush();
+    }
+    return exitCode;
+  }
+
+  private static List<List<String>> rows(ApiResult.Response response) {
+    return json(response)
+        .propertyStream()
+        .map(field -> List.of(field.getKey(), text(field.getValue())))
+        .toList();
+  }
+
+  private static JsonNode json(ApiResult.Response response) {
+    try {
+      return ApiJson.MAPPER.readTree(response.text());
     } catch (JsonProcessingException e) {
       throw new IllegalStateException(
           "the response of %s is not JSON".formatted(response.endpoint()), e);
     }
-    return rows;
   }
 
   private static String text(JsonNode value) {

@@ -93,7 +93,7 @@ final class TransactionReserveCommand implements Callable<Integer> {
         id == null
             ? ApiCall.mutation("POST", TransactionCommand.ALL, body)
             : ApiCall.idempotent("PUT", TransactionCommand.path(id), body);
-    return Fields.print(spec, client, client.call(call));
+    return Fields.printWithWarnings(spec, client, client.call(call));
   }
 
   private Reservation reservation(String text) {

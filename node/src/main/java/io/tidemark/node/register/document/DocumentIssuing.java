@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Adds the checks of ID requests that need the register: it looks up the corrected document, names
- * one that blocks a date, and warns about a mistyped series or date. All other requests pass
+ * one that blocks a date, and warns about a mistyped series, date or ref. All other requests pass
  * through. Thread-safe.
  */
 public record DocumentIssuing(IdIssuing issuing, ClusterState state, SequencePrinting printing)
@@ -46,7 +46,13 @@ public record DocumentIssuing(IdIssuing issuing, ClusterState state, SequencePri
   @Override
   public CompletableFuture<Result<IssuedIds>> issue(IssueRequest request, BlockingRunner blocking) {
     if (!(request.source() instanceof IssueRequest.Source.OfNamespace(NamespaceName name))) {
-      return issuing.issue(request, blocking);
+      return issuing
+          .issue(request, blocking)
+          .thenApply(
+              result ->
+                  result instanceof Result.Success<IssuedIds>(IssuedIds ids)
+                      ? Result.of(withRefWarning(request, ids))
+                      : result);
     }
     DocumentId corrects = request.corrects();
     CompletableFuture<Result<IssuedIds>> issued =
@@ -62,11 +68,24 @@ public record DocumentIssuing(IdIssuing issuing, ClusterState state, SequencePri
           if (!(result instanceof Result.Success<IssuedIds>(IssuedIds plain))) {
             return issued;
           }
-          IssuedIds ids = withDateWarning(request, name, plain);
+          IssuedIds ids = withRefWarning(request, withDateWarning(request, name, plain));
           return beginsSeries(request, name, ids)
               ? withAdvice(Result.of(ids), () -> withSeriesWarning(request, name, ids))
               : CompletableFuture.completedFuture(Result.of(ids));
         });
+  }
+
+  private static IssuedIds withRefWarning(IssueRequest request, IssuedIds ids) {
+    if (ids.replayed()) {
+      return ids;
+    }
+    Optional<String> warning =
+        switch (request.idempotency()) {
+          case null -> Optional.empty();
+          case Idempotency.ByRef(String ref) -> MistakenRefs.warning("ref", ref);
+          case Idempotency.ByKey(String key) -> MistakenRefs.warning("idempotency key", key);
+        };
+    return warning.map(ids::withWarning).orElse(ids);
   }
 
   /** Reads only the rule, so it doesn't block. */

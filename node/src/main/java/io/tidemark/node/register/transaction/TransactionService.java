@@ -24,6 +24,7 @@ import io.tidemark.node.log.DiskGuard;
 import io.tidemark.node.log.TenantShares;
 import io.tidemark.node.register.document.BlockingDocuments;
 import io.tidemark.node.register.document.CorrectsCheck;
+import io.tidemark.node.register.document.MistakenRefs;
 import io.tidemark.node.register.transaction.OpenRequest.Item;
 import io.tidemark.node.register.transaction.OpenRequest.Name;
 import io.tidemark.node.service.Idempotency;
@@ -209,10 +210,22 @@ public final class TransactionService {
     List<String> ignored =
         status.replayed() ? ItemDates.ignored(opening.items(), status) : List.of();
     warnings.addAll(ignored);
+    if (!status.replayed()) {
+      nameWarning(opening.name()).ifPresent(warnings::add);
+    }
     if (status.state() == TransactionState.OPEN && ignored.isEmpty()) {
       warnings.addAll(whileOpen);
     }
     return status.withWarnings(warnings);
+  }
+
+  private static Optional<String> nameWarning(OpenRequest.Name name) {
+    if (name instanceof OpenRequest.Name.Given(String id)) {
+      return MistakenRefs.warning("transaction id", id);
+    }
+    return name instanceof OpenRequest.Name.ByKey(String key)
+        ? MistakenRefs.warning("idempotency key", key)
+        : Optional.empty();
   }
 
   private Place placeOf(RequestContext context, Item item) {
