@@ -4,6 +4,7 @@ import static io.tidemark.http.ProblemAssertions.assertProblem;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.tidemark.http.RunningServer.Reply;
@@ -167,6 +168,19 @@ final class TenantLifeTest extends RegisterServer {
       ok(keyed(fields(key, "key"), "/generate"));
       ok(byTenant("PUT", "/v1/transactions/t", ONE_INVOICE));
       assertProblem(invoice("b"), 429, "limit_reached");
+    }
+  }
+
+  @Test
+  void aRefusedBatchIsNamedAndIsRetryableOnlyIfItFitsIntoADay() throws Exception {
+    ok(byRoot("PUT", ACME, "{'limits':{'ids_per_day':'100'}}"));
+    ok(byTenant("POST", "/generate", "{'count':60}"));
+
+    for (int count : List.of(500, 50, 70, 101)) {
+      Reply refused = byTenant("POST", "/generate", "{'count':" + count + "}");
+      assertProblem(refused, 429, "limit_reached");
+      assertTrue(refused.body().contains("a batch of " + count), refused::body);
+      assertEquals(count <= 100, refused.json().path("retryable").asBoolean());
     }
   }
 

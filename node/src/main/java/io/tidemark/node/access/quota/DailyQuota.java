@@ -97,7 +97,7 @@ public final class DailyQuota implements IdQuota {
       return Result.of(day);
     }
     return usedUpDay == today && count >= refusedFrom
-        ? Result.failure(Problem.limited(refusal, secondsLeft(now)))
+        ? Result.failure(exceeded(count, refusal, now))
         : null;
   }
 
@@ -138,11 +138,24 @@ public final class DailyQuota implements IdQuota {
       Problem problem = e.problem();
       if (problem.code() == Problem.Code.LIMIT_REACHED) {
         refuse(now / DAY_MILLIS, count, problem.detail());
-        return Result.failure(Problem.limited(problem.detail(), secondsLeft(now)));
+        return Result.failure(exceeded(count, problem.detail(), now));
       }
       last = new LastFailure(problem);
       return Result.failure(problem);
     }
+  }
+
+  /** Adds the size of a batch to the log's refusal, which states only the day's usage. */
+  private Problem exceeded(int count, String usage, long nowMillis) {
+    if (count > perDay) {
+      return Problem.refused(
+          Problem.Code.LIMIT_REACHED,
+          "a batch of %d IDs is larger than the tenant's whole quota of %d IDs a day; request fewer, or have the quota raised"
+              .formatted(count, perDay));
+    }
+    return Problem.limited(
+        count == 1 ? usage : usage + "; too few are left for a batch of " + count,
+        secondsLeft(nowMillis));
   }
 
   private synchronized long shareSize(long today) {
