@@ -31,6 +31,9 @@ final class LineDemand {
   /** How many numbers a gapless sequence's forecast is based on, unless more are recent. */
   private static final long FORECAST_NUMBERS = 256;
 
+  /** Fewer values than this may be a few tests or a coincidence, and give no forecast. */
+  private static final long FORECAST_VALUES_MIN = 10;
+
   /** Bounds the search for the recent numbers; far more than a line can get in that time. */
   private static final long RECENT_NUMBERS_MAX = 1L << 32;
 
@@ -148,11 +151,13 @@ final class LineDemand {
 
   /**
    * Forecasts when the line runs out, at the rate since the start of the measurement. Returns empty
-   * if nothing was taken since.
+   * if too few values were taken since.
    */
   Optional<Instant> exhausted(long left) {
     double millis =
-        taken <= 0 || passedMillis <= 0 ? Double.MAX_VALUE : (double) left * passedMillis / taken;
+        taken < FORECAST_VALUES_MIN || passedMillis <= 0
+            ? Double.MAX_VALUE
+            : (double) left * passedMillis / taken;
     return millis > FORECAST_MILLIS_MAX
         ? Optional.empty()
         : Optional.of(Instant.ofEpochMilli(nowMillis + (long) millis));

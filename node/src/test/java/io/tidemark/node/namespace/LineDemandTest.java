@@ -132,6 +132,16 @@ final class LineDemandTest {
   }
 
   @Test
+  void aFewDocumentsGiveNoForecast() {
+    node.put("invoices", GAPLESS);
+    issue(2, 80);
+    assertEquals(Optional.empty(), status().exhausted());
+
+    issue(18, 80);
+    assertEquals(1 / 80.0, forecastPerSecond(), 0.002);
+  }
+
+  @Test
   void refsCountInASequenceWithRanges() {
     node.put("invoices", RANGES);
     issue(50, 2);
