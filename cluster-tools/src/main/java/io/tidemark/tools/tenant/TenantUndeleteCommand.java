@@ -84,13 +84,19 @@ final class TenantUndeleteCommand implements Callable<Integer> {
     words.addAll(List.of(namespace.getKey(), "--tenant", name));
     for (Map.Entry<String, JsonNode> field : namespace.getValue().properties()) {
       JsonNode value = field.getValue();
-      boolean unset = value.isContainerNode() ? value.isEmpty() : value.asText("").isEmpty();
-      if (!unset && !field.getKey().equals("name")) {
+      if (!isDefault(field.getKey(), value) && !field.getKey().equals("name")) {
         boolean printable =
             value.isTextual() && value.asText().chars().noneMatch(Character::isISOControl);
         words.add(field.getKey() + (printable ? "=" + value.asText() : ":=" + value));
       }
     }
     return ShellWords.joined(words);
+  }
+
+  /** Another empty text, such as a TypeID's prefix, is a value that the rule needs. */
+  private static boolean isDefault(String field, JsonNode value) {
+    return value.isNull()
+        || (value.isContainerNode() && value.isEmpty())
+        || (field.equals("description") && value.asText().isEmpty());
   }
 }

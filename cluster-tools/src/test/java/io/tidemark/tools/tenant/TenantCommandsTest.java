@@ -108,6 +108,19 @@ final class TenantCommandsTest {
   }
 
   @Test
+  void undeleteKeepsAnEmptyPrefix() {
+    String body =
+        """
+        {"deleted_namespaces":{"a":{"kind":"typeid","prefix":"","description":""}}}
+        """;
+    try (FakeNode node = FakeNode.answering(200, body)) {
+      assertEquals(
+          "tidemark namespace put a --tenant acme kind=typeid prefix=\n",
+          run(node, "undelete acme -o plain").out());
+    }
+  }
+
+  @Test
   void purgeNeedsConsentButItsDryRunDoesNot() {
     try (FakeNode node = FakeNode.answering(200, tenant("purging"))) {
       assertEquals(2, run(node, "purge acme -o json").exit());
