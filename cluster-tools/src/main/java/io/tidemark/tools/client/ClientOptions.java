@@ -113,6 +113,11 @@ public final class ClientOptions {
     return Optional.of(tenant).filter(name -> !name.isEmpty());
   }
 
+  /** Returns what an advised command needs to act on the same tenant; empty for the key's own. */
+  public String tenantOption() {
+    return tenant().map(name -> " --tenant " + name).orElse("");
+  }
+
   /** Returns whether an API key was supplied. */
   public boolean hasApiKey() {
     return !apiKey().isEmpty();

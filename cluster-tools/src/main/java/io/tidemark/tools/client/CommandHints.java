@@ -2,12 +2,14 @@ package io.tidemark.tools.client;
 
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * Rewrites the hints in server errors for CLI users, replacing HTTP requests with the equivalent
  * commands.
  */
-final class CommandHints {
+public final class CommandHints {
 
   private static final String NAMESPACE = "/v1/namespaces/([a-z0-9][a-z0-9._-]*)";
 
@@ -17,10 +19,25 @@ final class CommandHints {
   /** Replacements for other HTTP-specific phrases. Keys must match the server's wording. */
   private static final Map<String, String> WORDS = words();
 
+  /** A quoted command that names an object of a tenant, but not the tenant. */
+  private static final Pattern OF_TENANT =
+      Pattern.compile(
+          "('tidemark (?![^']* --tenant )(?:gaps|(?:namespace|tx|destination) [a-z]+) [^']+)'");
+
   private CommandHints() {}
 
+  /**
+   * Adds a tenant to the commands in a text. Without it, a root key would change the default
+   * tenant's object of the same name.
+   */
+  public static String forTenant(String message, String tenant) {
+    return OF_TENANT
+        .matcher(message)
+        .replaceAll("$1 --tenant " + Matcher.quoteReplacement(tenant) + "'");
+  }
+
   /** Returns the text with commands in place of HTTP requests. */
-  static String forCommands(String message) {
+  public static String forCommands(String message) {
     String text = message;
     for (Map.Entry<String, String> command : COMMANDS.entrySet()) {
       text =
@@ -61,6 +78,7 @@ final class CommandHints {
     words.put(
         "send an Idempotency-Key or a ref, or use a transaction",
         "use --key or --ref, or a transaction ('tidemark tx')");
+    words.put("kind=KIND' and {\"kind\":\"uuid7\"}", "kind=uuid7'");
     words.put("\"never_issued\": true", "--never-issued");
     words.put("commit it with after_restore", "commit it with --after-restore");
     words.put(", sent as Authorization: Bearer tmk_...", "");

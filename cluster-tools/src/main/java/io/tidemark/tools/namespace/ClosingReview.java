@@ -95,7 +95,8 @@ final class ClosingReview {
                   .toList()));
       if (hasMoreGaps()) {
         err.println(
-            "There are more; 'tidemark gaps %s --to %s' prints all.".formatted(name, through));
+            "There are more; 'tidemark gaps %s --to %s' prints all."
+                .formatted(name + client.tenantOption(), through));
       }
       err.println("Import their documents before closing, or use 'tidemark gaps explain'.");
     }

@@ -94,11 +94,10 @@ public final class GapsCommand implements Callable<Integer> {
     }
     return csv
         ? CommandOutput.print(spec, client.call(new ApiCall("GET", path, null, "text/csv", true)))
-        : Pages.print(
-            spec, client, path, GapReport.class, HEADER, GapsCommand::row, GapsCommand::summary);
+        : Pages.print(spec, client, path, GapReport.class, HEADER, GapsCommand::row, this::summary);
   }
 
-  private static String summary(GapReport report) {
+  private String summary(GapReport report) {
     StringBuilder text =
         new StringBuilder(
             "\n%d issued, %d explained, ".formatted(report.issued(), report.explained()));
@@ -109,7 +108,7 @@ public final class GapsCommand implements Callable<Integer> {
       // "Complete" only means final, but would be read as "nothing is missing".
       text.append(
           "%d unexplained\nImport the missing documents, or give a reason: tidemark gaps explain %s FIRST LAST --reason TEXT"
-              .formatted(report.unexplained(), report.name()));
+              .formatted(report.unexplained(), report.name() + client.tenantOption()));
     } else {
       text.append(report.complete() ? "complete" : "not complete");
     }

@@ -147,7 +147,7 @@ final class NamespaceResumeCommand implements Callable<Integer> {
     if (hold.nextPageToken() != null) {
       err.println(
           "There are more lines; 'tidemark namespace resume %s --list' prints all."
-              .formatted(name));
+              .formatted(name + client.tenantOption()));
     }
     err.println(WARNING);
     err.flush();

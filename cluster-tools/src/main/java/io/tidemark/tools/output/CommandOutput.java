@@ -2,9 +2,11 @@ package io.tidemark.tools.output;
 
 import io.tidemark.server.command.ExitCode;
 import io.tidemark.tools.client.ApiResult;
+import io.tidemark.tools.client.CommandHints;
 import io.tidemark.tools.client.Failure;
 import java.io.PrintWriter;
 import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
 
 /** Prints command results: data to standard output, everything else to standard error. */
 public final class CommandOutput {
@@ -34,8 +36,10 @@ public final class CommandOutput {
   public static int fail(CommandSpec spec, Failure failure) {
     PrintWriter err = spec.commandLine().getErr();
     String prefix = spec.qualifiedName() + ": ";
+    OptionSpec option = spec.findOption("--tenant");
+    String tenant = option != null && option.<Object>getValue() instanceof String name ? name : "";
     for (String line : failure.lines()) {
-      err.println(prefix + line);
+      err.println(prefix + (tenant.isEmpty() ? line : CommandHints.forTenant(line, tenant)));
       prefix = "";
     }
     err.flush();
