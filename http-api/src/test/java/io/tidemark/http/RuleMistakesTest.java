@@ -147,4 +147,66 @@ final class RuleMistakesTest extends RegisterServer {
           0, ok(server.post(route, json("{'after':'" + id + "'}"))).path("warnings").size());
     }
   }
+
+  @Test
+  void aSegmentSizeGivenAsStepGetsAWarningWhileItCanChange() throws Exception {
+    String path = "/v1/namespaces/leaf";
+    assertFalse(ok(server.put(path, json("{'kind':'sequence','step':10}"))).has("warnings"));
+
+    assertWarns("range_size_min", ok(server.patch(path, json("{'step':2000}"))));
+
+    ok(generate("leaf", "count=1"));
+    assertFalse(ok(server.patch(path, json("{'description':'x'}"))).has("warnings"));
+  }
+
+  @Test
+  void anEndBelowTheCounterGetsAWarningThatNamesTheLimit() throws Exception {
+    gapless("b", "B{series}-{seq:1+}");
+    ok(server.post("/v1/namespaces/b/continue", json("{'after':'Bx-50'}")));
+    String dryRun = "/v1/namespaces/b?dry_run=true";
+
+    assertWarns(
+        "max ends the numbers at 1, but the counter is already at 2", patch("", "{'max':1}"));
+    assertFalse(patch("", "{'max':2}").path("warnings").toString().contains("no more IDs"));
+    assertWarns("counter of series x", ok(server.patch(dryRun, json("{'max':10}"))));
+    assertWarns(
+        "max_length ends the numbers at 9, but",
+        ok(server.patch(dryRun, json("{'max_length':4}"))));
+    assertWarns(
+        "width ends the numbers at 9, but",
+        ok(server.patch(dryRun, json("{'template':'B{series}-{seq:1}'}"))));
+  }
+
+  @Test
+  void aWeekYearWithoutAWeekGetsAWarningWithATemplateThatIsAllowed() throws Exception {
+    String path = "/v1/namespaces/w";
+    String rule = "{\"kind\":\"sequence\",\"mode\":\"gapless\",\"template\":\"%s\"}";
+    assertFalse(ok(server.put(path, rule.formatted("W{date:YYYY-ww}-{seq}"))).has("warnings"));
+
+    assertWarns(
+        "template=YY{date:yyMM}-{seq}",
+        ok(server.put(path, rule.formatted("YY{date:YYMM}-{seq}"))));
+    String quoted = rule.formatted("W{date:YYYY'Y'MM}-{seq}");
+    assertWarns("{date:yyyy'\\\\''Y'", ok(server.put(path, quoted)));
+
+    ok(generate("w", "ref=1"));
+    assertWarns("another prefix", ok(server.put(path, quoted)));
+  }
+
+  @Test
+  void movingAMarkWarnsOfPrefetchedIdsOnceSomeWereIssued() throws Exception {
+    createNamespace("p", json("{'kind':'sequence','mode':'monotonic'}"));
+    String raise = "/v1/namespaces/p/raise";
+    assertEquals("[]", fields(ok(server.post(raise, json("{'to':10}"))), "warnings"));
+    ok(generate("p", "count=1"));
+
+    assertWarns("prefetch", ok(server.post(raise, json("{'to':20}"), "Idempotency-Key", "k")));
+    assertEquals(
+        "[]",
+        fields(ok(server.post(raise, json("{'to':20}"), "Idempotency-Key", "k")), "warnings"));
+    assertWarns("prefetch", ok(server.post("/v1/namespaces/p/continue", json("{'after':'30'}"))));
+    assertEquals(
+        "[]",
+        fields(ok(server.post(PATH + "/raise", json("{'to':9,'period':'2026'}"))), "warnings"));
+  }
 }

@@ -151,6 +151,12 @@ public final class Template {
     return dates.has(DateField.HOUR) && !dates.isConstant(DateField.HOUR);
   }
 
+  /** Returns whether it prints the year of the ISO week, but not the week. */
+  public boolean printsWeekYearWithoutWeek() {
+    return (dates.has(DateField.WEEK_YEAR) || dates.has(DateField.WEEK_YEAR_OF_CENTURY))
+        && !dates.has(DateField.WEEK);
+  }
+
   /** Returns whether it prints the cluster's epoch. */
   public boolean printsEpoch() {
     return tokens.stream().anyMatch(token -> token instanceof Token.Epoch);

@@ -407,7 +407,7 @@ public final class Diagnosis {
     }
   }
 
-  private static String capitalized(String text) {
+  static String capitalized(String text) {
     return Character.toUpperCase(text.charAt(0)) + text.substring(1);
   }
 }

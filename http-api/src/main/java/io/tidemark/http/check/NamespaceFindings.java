@@ -3,6 +3,7 @@ package io.tidemark.http.check;
 import io.tidemark.access.Permission;
 import io.tidemark.core.value.NamespaceKey;
 import io.tidemark.http.api.cluster.Findings.Severity;
+import io.tidemark.node.namespace.RuleFix;
 import io.tidemark.node.operate.StateReport.Cause;
 import io.tidemark.node.operate.StateReport.Risk;
 import io.tidemark.node.service.request.Caller;
@@ -35,7 +36,7 @@ final class NamespaceFindings {
             severity,
             CHECK,
             "Namespace %s%s is %s".formatted(name, subject.ofTenant(), condition(cause)),
-            advice(found, cause, name + subject.tenantOption()));
+            advice(found, risk, caller, name + subject.tenantOption()));
       }
       int others = all.size() - named.size();
       if (others > 0) {
@@ -49,11 +50,11 @@ final class NamespaceFindings {
                     named.isEmpty() ? "" : "more ",
                     others == 1 ? "namespace is" : "namespaces are",
                     condition(cause)),
-            named.size() == NAMED_MAX
-                ? advice(found, cause, "NAME")
-                : Remedy.run(
-                    "For the names, use a key with the role operator or root",
-                    "tidemark cluster findings"));
+            Remedy.run(
+                named.size() == NAMED_MAX
+                    ? "Fix those that are named, and then list the next"
+                    : "For the names, use a key with the role operator or root",
+                "tidemark cluster findings"));
       }
     }
     found.otherwiseOk(CHECK, "No namespace is on hold or near its end");
@@ -61,7 +62,11 @@ final class NamespaceFindings {
 
   /** An operator also sees the names of all tenants' namespaces in the request log. */
   private static boolean maySeeName(Caller caller, NamespaceKey key) {
-    return caller.grants().allow(Permission.OPERATE, null)
+    return caller.grants().allow(Permission.OPERATE, null) || mayRead(caller, key);
+  }
+
+  private static boolean mayRead(Caller caller, NamespaceKey key) {
+    return caller.grants().isRoot()
         || (key.tenant().equals(caller.tenant()) && caller.may(Permission.READ, key.name()));
   }
 
@@ -72,24 +77,30 @@ final class NamespaceFindings {
       case RETENTION_SHORTENS -> "about to lose documents to a shorter retention";
       case FEW_VALUES -> "running out of values";
       case LAYOUT_ENDS -> "running out of time bits";
+      case WEEK_YEAR ->
+          "using YYYY or YY without a week, which can print the wrong year around 1 January";
     };
   }
 
-  private static Remedy advice(FindingList found, Cause cause, String target) {
-    return switch (cause) {
+  private static Remedy advice(FindingList found, Risk risk, Caller caller, String target) {
+    return switch (risk.cause()) {
       case HELD ->
           found.needingQuorum(
               "Find the last numbers that were issued, and state them",
               "tidemark namespace resume %s --after LAST_ID".formatted(target));
-      case EXHAUSTED, FEW_VALUES ->
-          found.needingQuorum(
-              "Raise max, and widen the template if it has too few digits",
-              "tidemark namespace set %s max=NEW_MAX".formatted(target));
-      case RETENTION_SHORTENS ->
-          found.needingQuorum(
-              "If that is a mistake, set retention back to the value in former_retention",
-              "tidemark namespace get " + target);
+      case EXHAUSTED, FEW_VALUES, RETENTION_SHORTENS, WEEK_YEAR -> {
+        RuleFix fix = risk.fix().orElseThrow();
+        yield change(found, mayRead(caller, risk.namespace()) ? fix : fix.withoutValues(), target);
+      }
       case LAYOUT_ENDS -> Remedy.of("Move its clients to a namespace with another layout");
     };
+  }
+
+  private static Remedy change(FindingList found, RuleFix fix, String target) {
+    String advice = Diagnosis.capitalized(fix.advice());
+    return fix.fields().isEmpty()
+        ? Remedy.of(advice)
+        : found.needingQuorum(
+            advice, "tidemark namespace set %s %s".formatted(target, fix.arguments()));
   }
 }

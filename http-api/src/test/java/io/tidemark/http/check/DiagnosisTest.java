@@ -19,6 +19,7 @@ import io.tidemark.core.value.TenantId;
 import io.tidemark.http.api.cluster.Cluster;
 import io.tidemark.http.api.cluster.Findings.Finding;
 import io.tidemark.http.json.ApiJson;
+import io.tidemark.node.namespace.RuleFix;
 import io.tidemark.node.operate.LimitService;
 import io.tidemark.node.operate.StateReport;
 import io.tidemark.node.operate.StateReport.Cause;
@@ -97,7 +98,10 @@ final class DiagnosisTest {
 
   private static Risk risk(String tenant, String name, Cause cause) {
     return new Risk(
-        new NamespaceKey(new TenantId(tenant), new NamespaceName(name)), cause, Optional.empty());
+        new NamespaceKey(new TenantId(tenant), new NamespaceName(name)),
+        cause,
+        Optional.empty(),
+        Optional.of(new RuleFix("raise max", List.of("max=NEW_MAX"))));
   }
 
   @Test
@@ -321,6 +325,21 @@ final class DiagnosisTest {
     assertEquals("orders", found.namespace());
     assertEquals("tidemark namespace set orders --tenant acme max=NEW_MAX", found.command());
     assertFalse(seenBy(Role.MONITOR, state).toString().contains("orders"));
+  }
+
+  @Test
+  void onlyThoseWhoMayReadARuleSeeItsTemplate() throws IOException {
+    NamespaceKey key = new NamespaceKey(new TenantId("acme"), new NamespaceName("cards"));
+    RuleFix fix = new RuleFix("widen the template", List.of("template=A's {seq:4+}"));
+    StateReport state =
+        state(0, 0, new Risk(key, Cause.FEW_VALUES, Optional.empty(), Optional.of(fix)));
+
+    assertEquals(
+        "tidemark namespace set cards --tenant acme 'template=A'\\''s {seq:4+}'",
+        seenBy(Role.ROOT, state).getFirst().command());
+    assertEquals(
+        "tidemark namespace set cards --tenant acme template=NEW_TEMPLATE",
+        seenBy(Role.OPERATOR, state).getFirst().command());
   }
 
   @Test

@@ -9,6 +9,7 @@ import io.tidemark.core.namespace.SnowflakeRule;
 import io.tidemark.core.namespace.TemplateChanges;
 import io.tidemark.core.register.Register;
 import io.tidemark.core.state.View;
+import io.tidemark.node.service.request.CommandTarget;
 import io.tidemark.node.service.request.DurationText;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
@@ -48,10 +49,8 @@ final class ChangeWarnings {
               .formatted(
                   pending.until().truncatedTo(ChronoUnit.SECONDS),
                   DurationText.inWords(millis),
-                  after.name(),
-                  pending.formerMillis() == 0
-                      ? "retention:=null"
-                      : "retention=" + DurationText.of(pending.formerMillis())));
+                  CommandTarget.of(after.key()),
+                  RuleFix.ofRetention(pending).arguments()));
     }
     long formerMillis = before.retentionMillis(view, view.cluster().replicatedTimeMillis());
     return FormerRetention.isShorter(millis, formerMillis) && Register.hasRows(view, before)
@@ -66,7 +65,7 @@ final class ChangeWarnings {
     return closed.exceeds(after.rule().closing())
         ? Optional.of(
             "this reopens books that were closed through %s; to close them again, run: tidemark namespace set %s closed_through=%s"
-                .formatted(closed.through(), after.name(), closed.through()))
+                .formatted(closed.through(), CommandTarget.of(after.key()), closed.through()))
         : Optional.empty();
   }
 

@@ -1,6 +1,7 @@
 package io.tidemark.node.operate;
 
 import io.tidemark.core.value.NamespaceKey;
+import io.tidemark.node.namespace.RuleFix;
 import io.tidemark.node.register.compensation.FailingCalls.FailingCall;
 import java.time.Instant;
 import java.util.List;
@@ -25,11 +26,14 @@ public record StateReport(
     TenantReport tenants) {
 
   /**
-   * A namespace that can't issue IDs, now or soon, or is about to lose documents.
+   * A namespace that can't issue IDs, now or soon, is about to lose documents, or prints the wrong
+   * year.
    *
    * @param end when it is expected to run out or to lose them, if that is known
+   * @param fix the change of its rule that helps, for the causes that lie in the rule
    */
-  public record Risk(NamespaceKey namespace, Cause cause, Optional<Instant> end) {}
+  public record Risk(
+      NamespaceKey namespace, Cause cause, Optional<Instant> end, Optional<RuleFix> fix) {}
 
   /** Why a namespace needs attention, in order of urgency. */
   public enum Cause {
@@ -42,7 +46,9 @@ public record StateReport(
     /** A sequence has few values left. */
     FEW_VALUES,
     /** The time bits of its layout run out. */
-    LAYOUT_ENDS;
+    LAYOUT_ENDS,
+    /** Its template prints the year of the ISO week, but not the week. */
+    WEEK_YEAR;
 
     /** Returns whether the namespace can't reserve IDs now. */
     public boolean blocks() {

@@ -9,6 +9,7 @@ import io.tidemark.core.value.NamespaceKey;
 import io.tidemark.node.log.ScanThread;
 import io.tidemark.node.log.StateReader;
 import io.tidemark.node.namespace.NamespaceService;
+import io.tidemark.node.namespace.RuleFix;
 import io.tidemark.node.namespace.SequenceForecast;
 import io.tidemark.node.operate.StateReport.Cause;
 import io.tidemark.node.operate.StateReport.Risk;
@@ -164,8 +165,9 @@ public final class StateSurvey {
         .map(row -> forecast.listed(view, row, FORECAST_SHARE))
         .forEach(
             listed -> {
-              riskOf(listed, now).ifPresent(risks::add);
+              riskOf(view, listed, now).ifPresent(risks::add);
               retentionRiskOf(listed).ifPresent(risks::add);
+              weekYearRiskOf(view, listed.namespace()).ifPresent(risks::add);
             });
     return rows.size() > ROWS_PER_READ ? Optional.of(rows.getLast().key()) : Optional.empty();
   }
@@ -178,28 +180,41 @@ public final class StateSurvey {
                 new Risk(
                     listed.namespace().key(),
                     Cause.RETENTION_SHORTENS,
-                    Optional.of(pending.until())));
+                    Optional.of(pending.until()),
+                    Optional.of(RuleFix.ofRetention(pending))));
   }
 
-  private static Optional<Risk> riskOf(NamespaceService.Listed listed, Instant now) {
+  private static Optional<Risk> weekYearRiskOf(View view, NamespaceRecord namespace) {
+    return Optional.ofNullable(namespace.rule().sequence())
+        .flatMap(rule -> RuleFix.ofWeekYear(view, namespace, rule))
+        .map(fix -> new Risk(namespace.key(), Cause.WEEK_YEAR, Optional.empty(), Optional.of(fix)));
+  }
+
+  private static Optional<Risk> riskOf(View view, NamespaceService.Listed listed, Instant now) {
     NamespaceKey key = listed.namespace().key();
     if (listed.held()) {
-      return Optional.of(new Risk(key, Cause.HELD, Optional.empty()));
+      return Optional.of(new Risk(key, Cause.HELD, Optional.empty(), Optional.empty()));
     }
     if (listed.line().isPresent()) {
       NamespaceService.LineStatus line = listed.line().get();
       if (line.left() == 0) {
-        return Optional.of(new Risk(key, Cause.EXHAUSTED, Optional.empty()));
+        return Optional.of(
+            new Risk(key, Cause.EXHAUSTED, Optional.empty(), moreValues(view, listed)));
       }
       boolean soon = line.exhausted().filter(now.plus(SEQUENCE_NOTICE)::isAfter).isPresent();
       return line.leftShare() < (soon ? FORECAST_SHARE : FEW_SHARE)
-          ? Optional.of(new Risk(key, Cause.FEW_VALUES, line.exhausted()))
+          ? Optional.of(new Risk(key, Cause.FEW_VALUES, line.exhausted(), moreValues(view, listed)))
           : Optional.empty();
     }
     return listed.namespace().rule().exhaustionMillis().stream()
         .mapToObj(Instant::ofEpochMilli)
         .filter(now.plus(LAYOUT_NOTICE)::isAfter)
-        .map(end -> new Risk(key, Cause.LAYOUT_ENDS, Optional.of(end)))
+        .map(end -> new Risk(key, Cause.LAYOUT_ENDS, Optional.of(end), Optional.empty()))
         .findAny();
+  }
+
+  private static Optional<RuleFix> moreValues(View view, NamespaceService.Listed listed) {
+    return Optional.of(
+        RuleFix.ofFewValues(view, listed.namespace(), listed.highWaterMark().orElseThrow()));
   }
 }

@@ -25,6 +25,7 @@ import io.tidemark.core.namespace.SequenceMode;
 import io.tidemark.core.namespace.SequenceRule;
 import io.tidemark.core.namespace.SequenceRule.RangeSize;
 import io.tidemark.core.value.DocumentDetails;
+import io.tidemark.core.value.FeatureLevel;
 import io.tidemark.core.value.NamespaceName;
 import io.tidemark.core.value.PeriodLabel;
 import io.tidemark.core.value.TenantId;
@@ -39,6 +40,7 @@ import io.tidemark.node.operate.TenantReport.Quota;
 import io.tidemark.node.operate.TenantReport.QuotaUse;
 import io.tidemark.node.operate.meter.NamespaceMeters;
 import io.tidemark.node.service.request.RequestContext;
+import io.tidemark.period.Reset;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -104,6 +106,38 @@ final class StateSurveyTest {
 
     node.ticker.advanceMillis(10_000);
     assertEquals(List.of("z-none " + Cause.EXHAUSTED, "a-few " + Cause.FEW_VALUES), risks());
+  }
+
+  @Test
+  void theFixOfAFullSequenceNamesTheFieldsThatLimitIt() {
+    node.setFeatureLevel(FeatureLevel.ID_RESTRICTIONS);
+    nearlyFull("a", "A{seq:2}", SequenceRule.VALUE_MAX);
+    nearlyFull("b", "B{seq:2}", 99);
+    nearlyFull("c", "C{seq:6}", 99);
+    nearlyFull("d", "D{opaque:2}", 99);
+    nearlyFull("e", "E{seq:2}{epoch}", SequenceRule.VALUE_MAX);
+
+    assertEquals(
+        List.of(
+            "'template=A{seq:2+}'",
+            "max=NEW_MAX 'template=B{seq:2+}'",
+            "max=NEW_MAX",
+            "",
+            "template=NEW_TEMPLATE"),
+        survey.report().orElseThrow().risks().stream()
+            .map(risk -> risk.fix().orElseThrow().arguments())
+            .toList());
+  }
+
+  private void nearlyFull(String name, String template, long max) {
+    node.put(
+        name,
+        SequenceRule.plain(SequenceMode.RANGE, 1, 1, max, new RangeSize(1, 1))
+            .withTemplate(template, Reset.NONE, "UTC"));
+    assertInstanceOf(
+        LineOutcome.class,
+        node.outcomeOf(
+            TestCommands.raiseHighWaterMark(new NamespaceName(name), PeriodLabel.NONE, 95)));
   }
 
   @Test

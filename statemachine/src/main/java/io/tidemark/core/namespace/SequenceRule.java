@@ -192,7 +192,7 @@ public record SequenceRule(
   }
 
   /** Returns whether there is a template, and it is valid for the rule's periods. */
-  boolean hasValidTemplate() {
+  public boolean hasValidTemplate() {
     return templateUses(_ -> true);
   }
 
@@ -254,7 +254,12 @@ public record SequenceRule(
    * the template and the maximum length. That may be below {@code start}.
    */
   public SequenceRule bounded(String series, long epoch) {
-    return printable().cappedAt(LengthLimit.valueMax(this, series.length(), epoch));
+    return printable().cappedAt(lastValueOfMaxLength(series, epoch));
+  }
+
+  /** Returns the largest value whose ID fits the maximum length, or -1 if there is none. */
+  public long lastValueOfMaxLength(String series, long epoch) {
+    return LengthLimit.valueMax(this, series.length(), epoch);
   }
 
   private SequenceRule cappedAt(long value) {
@@ -287,8 +292,12 @@ public record SequenceRule(
       limit =
           "%d, the most that fits the width in its template %s"
               .formatted(compiled.valueMax(), template);
-      advice = either + "widen the template, for example with {seq:N+}";
-    } else if (LengthLimit.valueMax(this, series.length(), epoch) <= max) {
+      advice =
+          either
+              + (compiled.isOpaque()
+                  ? "use a new namespace whose IDs look different, because an opaque template can't change"
+                  : "widen the template, for example with {seq:N+}");
+    } else if (lastValueOfMaxLength(series, epoch) <= max) {
       limit = "its max_length of %d characters".formatted(numbering.maxLength());
       advice = either + "raise max_length, or shorten the template";
     }

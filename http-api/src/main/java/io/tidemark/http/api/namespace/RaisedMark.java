@@ -17,7 +17,8 @@ import org.jspecify.annotations.Nullable;
  * @param to the new high-water mark
  * @param nextId the ID at the new mark, if it were issued today; null if none is left
  * @param dryRun whether the request was only checked
- * @param warnings signs of a mistyped series, and nodes that may still issue lower values
+ * @param warnings signs of a mistyped series, and nodes or clients that may still issue lower
+ *     values
  */
 public record RaisedMark(
     String name,

@@ -62,7 +62,7 @@ public final class KnownSeries {
   }
 
   /** Returns up to that many series, in the store's own order. */
-  private static List<String> first(View view, NamespaceRecord namespace, int limit) {
+  public static List<String> first(View view, NamespaceRecord namespace, int limit) {
     List<String> names = new ArrayList<>();
     SeriesRecord.scan(
         view, namespace, null, (_, series) -> names.add(series.name()) && names.size() < limit);

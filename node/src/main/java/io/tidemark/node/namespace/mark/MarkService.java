@@ -6,7 +6,9 @@ import io.tidemark.core.document.IdempotentCommand;
 import io.tidemark.core.document.IdempotentOutcome;
 import io.tidemark.core.line.GapRecord;
 import io.tidemark.core.line.LineCommand;
+import io.tidemark.core.line.LineKey;
 import io.tidemark.core.line.LineOutcome.HighWaterMarkRaised;
+import io.tidemark.core.line.LineRecord;
 import io.tidemark.core.line.Lines;
 import io.tidemark.core.namespace.NamespaceRecord;
 import io.tidemark.core.namespace.SequenceMode;
@@ -97,8 +99,9 @@ public final class MarkService {
         raising.unconfirmedBy(
             peers.nodes().stream().filter(node -> !applied.contains(node)).toList());
     return committed.outcome() instanceof IdempotentOutcome.Executed executed
-        ? raised(raising, (HighWaterMarkRaised) executed.stored().outcome(), executed.replayed())
-        : raised(raising, (HighWaterMarkRaised) committed.outcome(), false);
+        ? raised(
+            raise, raising, (HighWaterMarkRaised) executed.stored().outcome(), executed.replayed())
+        : raised(raise, raising, (HighWaterMarkRaised) committed.outcome(), false);
   }
 
   /** See {@link LastRaise#below}. */
@@ -109,7 +112,7 @@ public final class MarkService {
   /** Returns or throws what {@link #raise} would, and changes nothing. */
   public Raised previewRaise(RequestContext context, NamespaceName name, Raise raise) {
     Raising raising = raising(context, name, raise);
-    return raised(raising, dryRun(context, raising.command()), false);
+    return raised(raise, raising, dryRun(context, raising.command()), false);
   }
 
   /**
@@ -141,8 +144,11 @@ public final class MarkService {
     }
   }
 
-  private Raised raised(Raising raising, HighWaterMarkRaised outcome, boolean replayed) {
+  private Raised raised(
+      Raise raise, Raising raising, HighWaterMarkRaised outcome, boolean replayed) {
     NamespaceRecord namespace = raising.namespace();
+    // Redis' SET fails on any warning, also on issuer nodes of earlier releases.
+    boolean advises = !replayed && !raise.reason().equals(GapRecord.REDIS_SET_REASON);
     return state
         .ungated()
         .readLocal(
@@ -155,7 +161,24 @@ public final class MarkService {
                         ? null
                         : printing.nextId(
                             view, namespace, raising.series(), raising.label(), outcome.to()),
-                    raising.warnings()));
+                    Stream.concat(
+                            raising.warnings().stream(),
+                            advises && namespace != null
+                                ? prefetchWarning(
+                                    view, namespace, raising.series(), raising.label())
+                                : Stream.empty())
+                        .toList()));
+  }
+
+  /** Clients can hold IDs only of a line that has issued some, and never of a gapless one. */
+  private static Stream<String> prefetchWarning(
+      View view, NamespaceRecord namespace, String series, PeriodLabel label) {
+    LineKey key = namespace.isGapless() ? null : Lines.key(view, namespace, series, label);
+    LineRecord line = key == null ? null : view.table(LineRecord.TABLE).get(key);
+    return line == null || line.reservedTotal() == 0
+        ? Stream.empty()
+        : Stream.of(
+            "clients that prefetch IDs can still hand out lower numbers, by default for a minute; wait that long before you insert rows with such numbers");
   }
 
   private static boolean isPlain(Raise raise) {
@@ -303,9 +326,11 @@ public final class MarkService {
     List<String> warnings =
         state.readLocal(
             view ->
-                Stream.concat(
+                Stream.of(
                         SeriesWarnings.of(view, namespace, last.series()).stream(),
-                        UnusedPeriods.ofContinuing(view, namespace, last, wall.millis()).stream())
+                        UnusedPeriods.ofContinuing(view, namespace, last, wall.millis()).stream(),
+                        prefetchWarning(view, namespace, last.series(), last.span().label()))
+                    .flatMap(Function.identity())
                     .toList());
     try {
       return new Moved(apply.apply(command).from(), line, warnings);
@@ -417,7 +442,7 @@ public final class MarkService {
    * A line whose mark was moved.
    *
    * @param from the previous mark
-   * @param warnings signs of a mistyped series
+   * @param warnings signs of a mistyped series, and lower numbers that may still appear
    */
   public record Moved(long from, LineEnd line, List<String> warnings) {}
 

@@ -6,10 +6,11 @@ import io.tidemark.core.line.Lines;
 import io.tidemark.core.namespace.NamespaceRecord;
 import io.tidemark.core.namespace.SequenceRule;
 import io.tidemark.core.state.View;
-import io.tidemark.core.value.NamespaceName;
+import io.tidemark.core.value.NamespaceKey;
 import io.tidemark.core.value.PeriodLabel;
 import io.tidemark.node.issue.period.PeriodCalendar;
 import io.tidemark.node.issue.period.PeriodSpan;
+import io.tidemark.node.service.request.CommandTarget;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -21,13 +22,13 @@ public final class UnusedPeriods {
   /** Returns a warning if the oldest open period has ended, and precedes all that were used. */
   public static Optional<String> ofRule(
       View view,
-      NamespaceName name,
+      NamespaceKey key,
       @Nullable NamespaceRecord stored,
       SequenceRule rule,
       long nowMillis) {
     return oldestOpen(stored, rule, nowMillis)
         .filter(oldest -> stored == null || !wasInUse(view, stored, oldest))
-        .map(oldest -> warning(name, rule, oldest));
+        .map(oldest -> warning(key, rule, oldest));
   }
 
   /** Returns a warning if continuing after an ID leaves the oldest open period at its start. */
@@ -41,16 +42,16 @@ public final class UnusedPeriods {
               LineKey line = Lines.key(view, namespace, last.series(), oldest.label());
               return line == null || view.table(LineRecord.TABLE).get(line) == null;
             })
-        .map(oldest -> warning(namespace.name(), rule, oldest));
+        .map(oldest -> warning(namespace.key(), rule, oldest));
   }
 
-  public static String continueCommand(NamespaceName name) {
-    return "tidemark namespace continue %s --after LAST_ID".formatted(name);
+  public static String continueCommand(NamespaceKey key) {
+    return "tidemark namespace continue %s --after LAST_ID".formatted(CommandTarget.of(key));
   }
 
-  private static String warning(NamespaceName name, SequenceRule rule, PeriodSpan oldest) {
+  private static String warning(NamespaceKey key, SequenceRule rule, PeriodSpan oldest) {
     return "late opens periods from before this namespace issued IDs, back to %s, and they start at %d; if another system numbered documents in them, run this for each period to avoid duplicates: %s"
-        .formatted(oldest.label(), rule.start(), continueCommand(name));
+        .formatted(oldest.label(), rule.start(), continueCommand(key));
   }
 
   private static Optional<PeriodSpan> oldestOpen(
