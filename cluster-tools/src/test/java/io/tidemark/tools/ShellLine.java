@@ -23,6 +23,9 @@ public final class ShellLine {
         } else {
           word.append(c);
         }
+      } else if (c == '\\' && i + 1 < line.length() && line.charAt(i + 1) == '\'') {
+        word.append(line.charAt(++i));
+        begun = true;
       } else if (c == '\'' || c == '"') {
         quote = c;
         begun = true;
