@@ -156,6 +156,9 @@ func parseProblem(resp *http.Response, content []byte) *Error {
 		if status >= 500 {
 			// A proxy can fail after it has forwarded the request.
 			failure.Kind, failure.retry = ErrOutcomeUnknown, failOver
+		} else if status == http.StatusTooManyRequests {
+			// It limits the rate before it forwards anything.
+			failure.Kind, failure.retry = ErrUnavailable, retryLater
 		}
 		return failure
 	}

@@ -56,6 +56,42 @@
     - <<: *succeeds
       seconds: [0.99, 10]
 
+- name: a gateway's 429 is retried after its Retry-After
+  numbers: 1
+  steps:
+    - faults:
+        - {do: respond, times: 1, status: 429, headers: {Retry-After: "1"}, body: Too Many Requests}
+        - {do: respond, times: 1, status: 429, body: {code: throttled, message: slow down}}
+    - <<: *succeeds
+      seconds: [0.99, 10]
+    - faults: [{do: respond, status: 429, headers: {Retry-After: "600"}}]
+    - send: *number
+      expect: {error: {kind: unavailable, code: http_429}}
+      seconds: [0, 5]
+
+- name: a gateway's 429 that hides a success costs no second number
+  numbers: 3
+  steps:
+    - faults: [&hidden {do: replace_response, times: 2, status: 429}]
+    - *succeeds
+    # A client may learn from its first response that it needs a key.
+    - faults: [{<<: *hidden, times: 1}, {do: forward, times: 1}, {do: replace_response, status: 429, chance: 0.7}]
+    - send: {op: generate, namespace: $name, once: true}
+      expect: {ok: ["2"]}
+    - faults: [{<<: *hidden, match: "transactions$$"}, {<<: *hidden, match: /commit}]
+    - send: {op: transaction, reserve: {$name: 1}}
+      expect: {}
+    - send: {op: return}
+      expect: {ok: {state: committed, ids: ["3"]}}
+
+- name: a node's 429 that is not retryable is final
+  steps:
+    - faults: [{do: respond, status: 429, body: {code: limit_reached, outcome: refused, retryable: false}}]
+    - send: *number
+      expect: {error: {kind: refused, code: limit_reached}}
+    - requests: /generate
+      count: [1, 1]
+
 - name: a Retry-After beyond the deadline ends the call after one round
   steps:
     - faults:

@@ -47,13 +47,13 @@ export function errorResponse({ status, retryAfter, body }: HttpResponse): Failu
   try {
     problem = asRecord<Problem>(parse(body), "code", "outcome");
   } catch {
-    // A proxy can fail after it has forwarded the request.
+    // A proxy can fail after it has forwarded the request, but it limits the rate before that.
     return {
       code: `http_${status}`,
       detail: "the response is not from a Tidemark node",
       status,
       retryAfterMs,
-      next: status >= 500 ? "failover" : "fail",
+      next: status >= 500 ? "failover" : status === 429 ? "pause" : "fail",
       outcomeUnknown: status >= 500,
     };
   }

@@ -51,8 +51,8 @@ def error_response(response: Response) -> Failure:
     failure = Failure(
         ErrorCode(f"http_{status}"),
         "the response is not from a Tidemark node",
-        retry="elsewhere" if status >= 500 else "never",
-        # A proxy can fail after it has forwarded the request.
+        retry="elsewhere" if status >= 500 else "later" if status == 429 else "never",
+        # A proxy can fail after it has forwarded the request, but it limits the rate before that.
         outcome_unknown=status >= 500,
         status=status,
         request_id=response.headers.get("X-Request-Id"),

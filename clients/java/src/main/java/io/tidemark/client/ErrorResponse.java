@@ -48,6 +48,10 @@ record ErrorResponse(TidemarkException problem, RetryAdvice advice) {
     if (proxyFailed || lacksAttempt) {
       return new ErrorResponse(problem, RetryAdvice.ASK_ANOTHER);
     }
+    if (status == 429 && outcome.isEmpty()) {
+      // A proxy limits the rate before it forwards anything.
+      return new ErrorResponse(problem, RetryAdvice.ASK_LATER);
+    }
     return switch (status) {
       case 500, 502, 503, 504 -> new ErrorResponse(problem, RetryAdvice.ASK_ANOTHER);
       default ->
