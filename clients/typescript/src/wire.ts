@@ -57,6 +57,7 @@ export function query(parameters: Record<string, string | number | undefined>): 
 
 /** The error of `fetch` for an invalid header would quote the secret. */
 export function checkHeader(name: string, value: string): string {
-  if (/^[!-~]+$/.test(value)) return value;
+  // JavaScript can pass null, and all such requests would share the key "null".
+  if (/^[!-~]+$/.test(value ?? "")) return value;
   throw new TypeError(`${name} must consist of visible ASCII characters`);
 }

@@ -113,3 +113,11 @@ test("spaces and slashes around URLs and a newline after the key are ignored", a
   assert.deepEqual(lines(), ["POST /v1/generate"]);
   assert.equal(requests[0]?.headers.authorization, "Bearer tmk_a");
 });
+
+test("a null idempotency key is not sent as text", async (t) => {
+  const { client, requests } = await fakeCluster(t, json({ id: "1" }));
+  const options = { idempotencyKey: null as unknown as string };
+  await assert.rejects(client.generate("orders", options), TypeError);
+  await assert.rejects(client.transactions.open(options), TypeError);
+  assert.equal(requests.length, 0);
+});

@@ -6,7 +6,8 @@ import java.util.Map;
 import java.util.UUID;
 
 /**
- * A request for IDs. Immutable: each method returns a new request.
+ * A request for IDs. Immutable: each method returns a new request, and throws if its argument is
+ * null or empty.
  *
  * <pre>{@code IdRequest.of("invoices").ref("order-8812")}</pre>
  */
@@ -21,12 +22,12 @@ public final class IdRequest {
 
   /** Requests one ID from a namespace. */
   public static IdRequest of(String namespace) {
-    return new IdRequest(Map.of("namespace", namespace), "");
+    return new IdRequest(Map.of("namespace", Arguments.notEmpty("namespace", namespace)), "");
   }
 
   /** Requests one ID in a format that needs no namespace, such as {@code uuid7} or {@code ulid}. */
   public static IdRequest ofFormat(String format) {
-    return new IdRequest(Map.of("format", format), "");
+    return new IdRequest(Map.of("format", Arguments.notEmpty("format", format)), "");
   }
 
   private IdRequest with(String name, Object value) {
@@ -49,7 +50,7 @@ public final class IdRequest {
    * Sets the series, such as a customer or branch, that the template prints as {@code {series}}.
    */
   public IdRequest series(String series) {
-    return with("series", series);
+    return with("series", Arguments.notEmpty("series", series));
   }
 
   /**
@@ -57,17 +58,17 @@ public final class IdRequest {
    * namespace, which can be of any kind, and only with a count of one.
    */
   public IdRequest ref(String document) {
-    return with("ref", document);
+    return with("ref", Arguments.notEmpty("ref", document));
   }
 
   /** Names the document of the same namespace that this one corrects, as a credit note does. */
   public IdRequest corrects(String id) {
-    return with("corrects", id);
+    return with("corrects", Arguments.notEmpty("the corrected ID", id));
   }
 
   /** Names the document of another namespace that this one corrects. */
   public IdRequest corrects(String namespace, String id) {
-    return corrects(id).with("corrects_namespace", namespace);
+    return corrects(id).with("corrects_namespace", Arguments.notEmpty("namespace", namespace));
   }
 
   /**
@@ -85,7 +86,7 @@ public final class IdRequest {
    * @param idempotencyKey 1 to 255 visible ASCII characters; unique to this request
    */
   public IdRequest once(String idempotencyKey) {
-    return new IdRequest(fields, idempotencyKey);
+    return new IdRequest(fields, Arguments.notEmpty("idempotencyKey", idempotencyKey));
   }
 
   ClientRequest call() {

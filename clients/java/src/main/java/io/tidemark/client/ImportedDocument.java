@@ -18,7 +18,7 @@ public final class ImportedDocument {
 
   /** Describes the document with this ID, as the namespace's template prints it. */
   public static ImportedDocument of(String id) {
-    return new ImportedDocument(Map.of("id", id));
+    return new ImportedDocument(Map.of("id", Arguments.notEmpty("id", id)));
   }
 
   /** Binds the ID to a ref, so that a request with that ref returns it. */
@@ -58,7 +58,7 @@ public final class ImportedDocument {
 
   private ImportedDocument with(String name, String value) {
     Map<String, Object> more = new LinkedHashMap<>(fields);
-    more.put(name, value);
+    more.put(name, Arguments.notEmpty(name, value));
     return new ImportedDocument(more);
   }
 

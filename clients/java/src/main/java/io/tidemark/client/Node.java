@@ -16,8 +16,12 @@ final class Node {
   /** Parses an address such as {@code http://10.0.0.1:8080}. */
   static Node at(String url) {
     if (!isAddress(url.strip())) {
-      throw new IllegalArgumentException(
-          "\"%s\" is not a node address such as http://10.0.0.1:8080".formatted(withoutUser(url)));
+      String why =
+          isAddress(url.strip().replace('_', 'x'))
+              ? "has an underscore in its host name, which Java's HTTP client doesn't accept;"
+                  + " use the IP address, or give the host an alias without one"
+              : "is not a node address such as http://10.0.0.1:8080";
+      throw new IllegalArgumentException("\"%s\" %s".formatted(withoutUser(url), why));
     }
     return new Node(url.strip().replaceFirst("://[^/]*@", "://").replaceAll("/+$", ""));
   }

@@ -1,8 +1,10 @@
 package io.tidemark.client;
 
 import java.net.ConnectException;
+import java.net.UnknownHostException;
 import java.net.http.HttpConnectTimeoutException;
 import java.net.http.HttpTimeoutException;
+import java.nio.channels.UnresolvedAddressException;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -77,7 +79,7 @@ final class RetryingCall<T> {
   private boolean outcomeUnknown;
 
   /** Why the latest attempt failed that did not simply time out. */
-  private @Nullable Throwable lastFailure;
+  private @Nullable String lastFailure;
 
   private RetryingCall(
       Transport transport, Nodes nodes, ClientRequest call, long millisMax, Reader<T> reader) {
@@ -310,8 +312,25 @@ final class RetryingCall<T> {
           ? timeout
           : timeout + "; an earlier attempt failed with " + lastFailure;
     }
-    lastFailure = failure;
-    return String.valueOf(failure);
+    lastFailure = withCause(failure);
+    return lastFailure;
+  }
+
+  /**
+   * The JDK reports most failures to connect without a message, and names the reason as a cause.
+   */
+  private static String withCause(@Nullable Throwable failure) {
+    String text = String.valueOf(failure);
+    Set<Throwable> seen = new HashSet<>();
+    for (Throwable each = failure; each != null && seen.add(each); each = each.getCause()) {
+      if (each instanceof UnresolvedAddressException || each instanceof UnknownHostException) {
+        return "the host name can't be resolved";
+      }
+      if (each.getMessage() != null && !text.contains(each.getMessage())) {
+        text += ", caused by " + each;
+      }
+    }
+    return text;
   }
 
   private TidemarkException noResponse(Node node, @Nullable Object why) {

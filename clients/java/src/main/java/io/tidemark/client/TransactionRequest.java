@@ -34,7 +34,7 @@ public final class TransactionRequest {
 
     /** Requests one ID, which is assigned at commit. */
     public static Item of(String namespace) {
-      return new Item(Map.of("namespace", namespace));
+      return new Item(Map.of("namespace", Arguments.notEmpty("namespace", namespace)));
     }
 
     /** Sets the number of IDs: up to 1,000 of a sequence, or 100 of another kind. */
@@ -54,17 +54,17 @@ public final class TransactionRequest {
 
     /** Sets the series that the template prints as {@code {series}}. */
     public Item series(String series) {
-      return with("series", series);
+      return with("series", Arguments.notEmpty("series", series));
     }
 
     /** Names the document of the same namespace that this one corrects, as a credit note does. */
     public Item corrects(String id) {
-      return with("corrects", id);
+      return with("corrects", Arguments.notEmpty("the corrected ID", id));
     }
 
     /** Names the document of another namespace that this one corrects. */
     public Item corrects(String namespace, String id) {
-      return corrects(id).with("corrects_namespace", namespace);
+      return corrects(id).with("corrects_namespace", Arguments.notEmpty("namespace", namespace));
     }
 
     private Item with(String name, Object value) {
@@ -86,9 +86,11 @@ public final class TransactionRequest {
    * Creates a request with your own transaction id, so that you can find it again after a crash.
    *
    * @param id 1 to 64 letters, digits, dots, dashes or underscores
+   * @throws IllegalArgumentException if it is empty; use {@link #unnamed()} if you have none
    */
   public static TransactionRequest named(String id) {
-    return new TransactionRequest(id, "", List.of(), Map.of());
+    return new TransactionRequest(
+        Arguments.notEmpty("the transaction's id", id), "", List.of(), Map.of());
   }
 
   /**
@@ -118,7 +120,7 @@ public final class TransactionRequest {
 
   /** Sets an informational note, such as the document's name. It does not affect the numbers. */
   public TransactionRequest ref(String document) {
-    return with("ref", document);
+    return with("ref", Arguments.notNull("ref", document));
   }
 
   /** Sets how long the transaction may stay open, in whole seconds. The default is 15 minutes. */
@@ -138,8 +140,6 @@ public final class TransactionRequest {
     if (!id.isEmpty()) {
       return new ClientRequest("PUT", Transaction.path(id, ""), Json.write(body), "");
     }
-    // With named(""), each call opens a new transaction, and only its retries share a key.
-    String key = idempotencyKey.isEmpty() ? UUID.randomUUID().toString() : idempotencyKey;
-    return ClientRequest.post(Transaction.PATH, body).withIdempotencyKey(key);
+    return ClientRequest.post(Transaction.PATH, body).withIdempotencyKey(idempotencyKey);
   }
 }

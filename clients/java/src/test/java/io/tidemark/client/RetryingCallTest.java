@@ -6,6 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
+import java.net.ConnectException;
+import java.net.NoRouteToHostException;
+import java.nio.channels.UnresolvedAddressException;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
@@ -87,6 +90,26 @@ final class RetryingCallTest {
   void theDeadlineEndsAllAttempts() {
     assertTrue(failure(generate(5, 200, Credentials.NONE)).isOutcomeUnknown());
     assertTrue(sent.stream().allMatch(each -> each.response().isDone()));
+  }
+
+  private static String failureToConnect(Throwable cause) {
+    Throwable wrapped = new ConnectException().initCause(new ConnectException().initCause(cause));
+    Sender sender = (node, call, key) -> CompletableFuture.failedFuture(wrapped);
+    try (TidemarkClient client =
+        TidemarkClient.builder()
+            .urls("http://fake.invalid")
+            .deadline(Duration.ofMillis(50))
+            .build(new Transport(Credentials.NONE, threads -> sender))) {
+      return failure(client.async().generate("orders")).detail();
+    }
+  }
+
+  @Test
+  void aFailureToConnectNamesItsCause() {
+    assertEquals(
+        "POST /v1/generate at http://fake.invalid: the host name can't be resolved",
+        failureToConnect(new UnresolvedAddressException()));
+    assertTrue(failureToConnect(new NoRouteToHostException("No route")).endsWith(": No route"));
   }
 
   @Test

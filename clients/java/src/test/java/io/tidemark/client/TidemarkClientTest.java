@@ -157,15 +157,27 @@ final class TidemarkClientTest {
   }
 
   @Test
-  void anEmptyTransactionIdOpensOneTransactionPerCall() {
-    TransactionRequest order = TransactionRequest.named("").numbers("invoices", 1);
+  void eachUnnamedRequestOpensOneTransaction() {
+    TransactionRequest order = TransactionRequest.unnamed().numbers("invoices", 1);
     preferred().behaving(Behaviour.HANGS_UP);
 
     String first = client.reserve(order).id();
 
     assertEquals(1, one.keys().size());
     assertEquals(one.keys(), other.keys());
-    assertNotEquals(first, client.reserve(order).id());
+    assertNotEquals(
+        first, client.reserve(TransactionRequest.unnamed().numbers("invoices", 1)).id());
+  }
+
+  @Test
+  void anUnderscoreInAHostNameIsNamedAsTheCause() {
+    TidemarkClient.Builder builder = TidemarkClient.builder();
+    String message =
+        assertThrows(
+                IllegalArgumentException.class, () -> builder.urls("http://shop_tidemark:8080"))
+            .getMessage();
+
+    assertTrue(message.contains("has an underscore in its host name"), message);
   }
 
   @Test
