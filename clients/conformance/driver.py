@@ -4,6 +4,7 @@ import json
 import os
 import select
 import signal
+import time
 from contextlib import suppress
 from pathlib import Path
 from subprocess import PIPE, Popen
@@ -31,6 +32,12 @@ class Driver:
         """Waits for the driver's build, which would slow down the scenarios of other drivers."""
         self.send({"op": "connect", "urls": [url], "deadline_ms": 1000})
 
+    def freeze(self, seconds: float) -> None:
+        """Stops the driver for a while. It resumes with the next request, as a function does."""
+        assert self._process is not None
+        os.killpg(self._process.pid, signal.SIGSTOP)
+        time.sleep(seconds)
+
     def send(self, request: dict[str, Any]) -> Any:
         if self._process is None:
             program, *arguments = COMMANDS[self.name]
@@ -40,6 +47,7 @@ class Driver:
         assert requests and responses
         requests.write(json.dumps(request).encode() + b"\n")
         requests.flush()
+        os.killpg(self._process.pid, signal.SIGCONT)
         readable, _, _ = select.select([responses], [], [], RESPONSE_SECONDS_MAX)
         assert readable, f"the driver didn't respond within {RESPONSE_SECONDS_MAX} s"
         line = responses.readline()

@@ -32,7 +32,7 @@ class Action(StrEnum):
     SLOW_RESPONSE = auto()  # Responds `seconds` after the request arrived.
     HOLD = auto()  # Never responds. The node gets the request at the step `deliver_held`.
     DUPLICATE = auto()  # Sends the request to all nodes at once.
-    RESPOND = auto()  # Returns the fault's response, and forwards nothing.
+    RESPOND = auto()  # Returns the fault's response after `seconds`, and forwards nothing.
     REPLACE_RESPONSE = auto()
     KILL_LEADER = auto()  # Forwards the request, kills the leader, and drops the response.
 
@@ -190,6 +190,7 @@ class Network:
                     responses = list(pool.map(request.send, self._cluster.ports.values()))
                 exchange.respond(self._random.choice(responses))
             case Action.RESPOND:
+                self._closed.wait(fault.seconds)
                 exchange.respond(fault.response())
             case Action.REPLACE_RESPONSE:
                 forward()

@@ -147,6 +147,10 @@ class Scenario(OfflineScenario):
         self._driver.close()
         self.connect(settings)
 
+    def freeze(self, seconds: float) -> None:
+        """Stops the application for at least this long, until it is called again."""
+        self._driver.freeze(seconds)
+
     def http(self, line: str, body: object = None, expect: Json | None = None) -> None:
         """Calls the cluster directly."""
         method, path = line.split()

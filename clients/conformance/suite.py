@@ -24,6 +24,10 @@ from scenario import Json, OfflineScenario, Scenario
 log = logging.getLogger(__name__)
 
 
+def applies(scenario: Json, driver: Driver) -> bool:
+    return driver.name not in scenario.get("except", ())
+
+
 def passes(data: Json, scenario: OfflineScenario, driver: Driver, label: str) -> bool:
     begun = time.monotonic()
     title = f"{label}: {data['name']}"
@@ -49,7 +53,7 @@ def run_offline(scenarios: list[Json], drivers: list[Driver]) -> list[bool]:
     return [
         passes(scenario, OfflineScenario(driver), driver, f"{driver.name} (fake)")
         for driver, scenario in product(drivers, scenarios)
-        if scenario.get("offline")
+        if scenario.get("offline") and applies(scenario, driver)
     ]
 
 
@@ -69,13 +73,18 @@ def run(scenarios: list[Json], cluster: Cluster, drivers: list[Driver], seed: in
     exclusive = [each for each in scenarios if each.get("exclusive")]
 
     def run_shared(driver: Driver) -> list[bool]:
-        return [passes_online(scenario, cluster, driver, seed) for scenario in shared]
+        return [
+            passes_online(scenario, cluster, driver, seed)
+            for scenario in shared
+            if applies(scenario, driver)
+        ]
 
     with ThreadPool(len(drivers)) as pool:  # Unlike an executor, it doesn't delay Ctrl-C.
         results = list(chain(*pool.map(run_shared, drivers)))
     for scenario, driver in product(exclusive, drivers):
-        cluster.start_stopped_nodes()
-        results.append(passes_online(scenario, cluster, driver, seed))
+        if applies(scenario, driver):
+            cluster.start_stopped_nodes()
+            results.append(passes_online(scenario, cluster, driver, seed))
     return results
 
 

@@ -4,6 +4,8 @@ import (
 	"context"
 	"fmt"
 	"net/http"
+	"strconv"
+	"strings"
 	"sync"
 	"sync/atomic"
 	"testing"
@@ -48,7 +50,7 @@ func TestOldPrefetchedIDsAreDiscarded(t *testing.T) {
 	client, _ := start(t, batchesOfFour())
 	source := client.Prefetch("orders")
 	wantNext(t, source, "1a")
-	source.now = func() time.Time { return time.Now().Add(2 * prefetchedAgeMax) }
+	source.now = func() time.Time { return time.Now().Add(2 * source.ageMax) }
 	wantNext(t, source, "2a")
 }
 
@@ -89,4 +91,45 @@ func TestFewerIDsAreRequestedBeforeExhaustionIsReported(t *testing.T) {
 	wantFailure(t, err, ErrRefused, CodeSequenceExhausted)
 	line := `POST /v1/generate {"namespace":"orders","count":`
 	cluster.wantRequests(t, line+"10}", line+"5}", line+"2}", line+"1}")
+}
+
+func TestAQuietShopBurnsOneBatchAndPrefetchesAgainWhenDemandReturns(t *testing.T) {
+	var issued atomic.Int64
+	var cluster *fakeCluster
+	var client *Client
+	client, cluster = start(t, func(w http.ResponseWriter, r *http.Request) {
+		requests := cluster.requests()
+		var count int
+		_, err := fmt.Sscanf(requests[len(requests)-1].line, `POST /v1/generate {"namespace":"orders","count":%d}`, &count)
+		wantError(t, err, nil)
+		ids := make([]string, count)
+		for i := range ids {
+			ids[i] = fmt.Sprintf(`"%d"`, issued.Add(1))
+		}
+		ok(`{"ids":[`+strings.Join(ids, ",")+`]}`)(w, r)
+	})
+	source, now := client.Prefetch("orders"), time.Now()
+	source.now = func() time.Time { return now }
+	take := func(first, last int, apart time.Duration) {
+		for id := first; id <= last; id++ {
+			now = now.Add(apart)
+			wantNext(t, source, strconv.Itoa(id))
+		}
+	}
+	take(1, 1, 0)
+	take(11, 13, 61*time.Second)
+	take(14, 43, 10*time.Second)
+	wantEqual(t, issued.Load(), int64(43))
+	take(44, 52, 0)
+	if issued.Load() <= 52 {
+		t.Error("no IDs were fetched ahead")
+	}
+}
+
+func TestAnEarlierFailureExplainsWhyACallerGaveUp(t *testing.T) {
+	ctx, cancel := context.WithCancel(t.Context())
+	cancel()
+	err := gaveUp(ctx, &Error{Kind: ErrUnavailable, Code: CodeDraining})
+	wantFailure(t, err, ErrUnavailable, CodeDraining)
+	wantError(t, err, context.Canceled)
 }

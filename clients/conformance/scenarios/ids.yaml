@@ -27,15 +27,21 @@
     - send: {op: generate, namespace: $name, once: true}
       expect: {ok: ["2"]}
 
-- name: workers share prefetched IDs
+- name: an empty ref is invalid
+  offline: true
   steps:
-    - faults: [{do: drop_response, times: 1}, {do: duplicate, times: 1}]
-    - new_ids: {op: prefetch, namespace: $name-range, workers: 8, count: 500}
-      count: 4000
-    - requests: /generate
-      count: [2, 400]
+    - send: {op: generate_for, namespace: $name, ref: ""}
+      expect: &invalid {error: {kind: invalid}}
+    - send: {op: find_document, namespace: $name, ref: ""}
+      expect: *invalid
+    - send: {op: get_transaction, id: ""}
+      expect: *invalid
 
-- name: a gapless sequence is not prefetched
+- name: an empty idempotency key or transaction ID is invalid
+  offline: true
+  except: [go] # An empty field of a struct is absent.
   steps:
-    - send: {op: prefetch, namespace: $name, workers: 1, count: 1}
-      expect: {error: {kind: refused, code: idempotency_key_required}}
+    - send: {op: generate, namespace: $name, idempotency_key: ""}
+      expect: *invalid
+    - send: {op: transaction, id: "", reserve: {$name: 1}}
+      expect: *invalid

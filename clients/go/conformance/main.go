@@ -19,6 +19,7 @@ import (
 	"time"
 
 	"tidemark.invalid/tidemark"
+	"tidemark.invalid/tidemark/internal/prefetch"
 	"tidemark.invalid/tidemark/tidemarktest"
 )
 
@@ -47,6 +48,7 @@ type command struct {
 	CorrectsNamespace string `json:"corrects_namespace"`
 	DeadlineMillis    int    `json:"deadline_ms"`
 	IdempotencyKey    string `json:"idempotency_key"`
+	MaxAgeMillis      int    `json:"max_age_ms"`
 	PageSize          int    `json:"page_size"`
 	TTLSeconds        int    `json:"ttl_s"`
 }
@@ -60,9 +62,10 @@ type compensation struct {
 func (c command) ttl() time.Duration { return time.Duration(c.TTLSeconds) * time.Second }
 
 type driver struct {
-	input  *json.Decoder
-	client *tidemark.Client
-	leases map[string]*tidemark.Lease
+	input   *json.Decoder
+	client  *tidemark.Client
+	leases  map[string]*tidemark.Lease
+	sources map[string]*tidemark.Prefetcher
 }
 
 func main() {
@@ -95,9 +98,12 @@ func write(line object) {
 }
 
 func kind(err error) string {
+	var failure *tidemark.Error
 	switch {
 	case errors.Is(err, errBody):
 		return "body"
+	case errors.As(err, &failure) && failure.Code == tidemark.CodeRequestInvalid && failure.Status == 0:
+		return "invalid"
 	case errors.Is(err, tidemark.ErrRefused):
 		return "refused"
 	case errors.Is(err, tidemark.ErrUnavailable):
@@ -119,6 +125,9 @@ func (d *driver) execute(ctx context.Context, cmd command) (any, error) {
 		generated, err := d.generate(ctx, cmd)
 		return generated.IDs, err
 	case "generate_for":
+		if cmd.Ref == "" { // In a GenerateRequest, this means that there is no ref.
+			return d.client.GenerateFor(ctx, cmd.Namespace, cmd.Ref)
+		}
 		generated, err := d.generate(ctx, cmd)
 		if err != nil {
 			return nil, err
@@ -169,6 +178,7 @@ func (d *driver) execute(ctx context.Context, cmd command) (any, error) {
 }
 
 func (d *driver) connect(cmd command) (err error) {
+	d.sources = map[string]*tidemark.Prefetcher{}
 	if d.client != nil {
 		d.client.CloseIdleConnections()
 	}
@@ -207,7 +217,11 @@ func (d *driver) generate(ctx context.Context, cmd command) (tidemark.Generated,
 }
 
 func (d *driver) prefetch(ctx context.Context, cmd command) ([]string, error) {
-	source := d.client.Prefetch(cmd.Namespace)
+	if d.sources[cmd.Namespace] == nil {
+		prefetch.AgeMax = cmp.Or(time.Duration(cmd.MaxAgeMillis)*time.Millisecond, time.Minute)
+		d.sources[cmd.Namespace] = d.client.Prefetch(cmd.Namespace)
+	}
+	source := d.sources[cmd.Namespace]
 	ids := make([]string, cmd.Workers*cmd.Count)
 	errs := make([]error, cmd.Workers)
 	var workers sync.WaitGroup

@@ -67,10 +67,12 @@ class Driver:
     def __init__(self, connection: AsyncExitStack) -> None:
         self.connection = connection
         self.client: Any = None
+        self.sources: dict[str, Any] = {}
         self.leases: dict[str, tuple[tidemark.Lease | tidemark.AsyncLease, AsyncExitStack]] = {}
 
     async def connect(self, request: Json) -> None:
         await self.connection.aclose()
+        self.sources.clear()
         if request.get("fake"):
             self.client = await enter(self.connection, AsyncFakeClient() if ASYNC else FakeClient())
             return
@@ -95,7 +97,11 @@ class Driver:
         return {"id": result.id, "cancelled": result.state is tidemark.DocumentState.CANCELLED}
 
     async def prefetch(self, request: Json) -> list[str]:
-        source = self.client.prefetch(request["namespace"])
+        name = request["namespace"]
+        if name not in self.sources:
+            max_age = request.get("max_age_ms", 60_000) / 1000
+            self.sources[name] = self.client.prefetch(name, max_age=max_age)
+        source = self.sources[name]
         counts = [request["count"]] * request["workers"]
 
         async def take(count: int) -> list[str]:
@@ -187,6 +193,8 @@ async def main() -> None:
                 write({"error": {"kind": "interrupted"}})
             except BodyError:
                 write({"error": {"kind": "body"}})
+            except ValueError as error:
+                write({"error": {"kind": "invalid", "detail": str(error)}})
             except tidemark.TidemarkError as error:
                 kind = KINDS[type(error)]
                 write({"error": {"kind": kind, "code": error.code, "detail": error.detail}})

@@ -1,4 +1,5 @@
 import asyncio
+import contextlib
 
 import pytest
 
@@ -83,3 +84,60 @@ def test_a_cancellation_is_never_lost(node, prefetch):
                     await task
 
     run(node.url, scenario)
+
+
+def run_and_abandon_the_loop(coroutine):
+    """Unlike `asyncio.run`, this leaves the loop's tasks pending."""
+    with contextlib.closing(asyncio.new_event_loop()) as loop:
+        loop.set_exception_handler(lambda *_: None)
+        return loop.run_until_complete(coroutine)
+
+
+@pytest.mark.filterwarnings("ignore::ResourceWarning", "ignore:coroutine .* was never awaited")
+@pytest.mark.parametrize("invoke", [asyncio.run, run_and_abandon_the_loop])
+def test_each_invocation_can_have_its_own_event_loop(node, invoke):
+    client = AsyncClient(node.url)
+    ids = client.prefetch("orders")
+
+    async def prefetched():
+        return await anext(ids)
+
+    assert [int(invoke(prefetched())) for _ in range(40)] == list(range(1, 41))
+    before = len(node.requests)
+    for _ in range(3):
+        invoke(client.generate("orders"))
+    assert len(node.requests) == before + 3
+
+
+def test_a_loop_closes_its_connections_when_it_ends(node, monkeypatch):
+    closed = []
+    monkeypatch.setattr(node, "close_request", lambda request: closed.append(request.close()))
+    client = AsyncClient(node.url)
+    asyncio.run(client.generate("orders"))
+    wait_until(lambda: closed)
+
+
+def cancel_other_tasks():
+    for task in asyncio.all_tasks() - {asyncio.current_task()}:
+        task.cancel()
+
+
+def test_a_refill_that_is_cancelled_before_it_starts_is_replaced(node):
+    async def scenario(client):
+        ids = client.prefetch("orders")
+        first = [await anext(ids) for _ in range(6)]
+        cancel_other_tasks()
+        return first + [await anext(ids) for _ in range(6)]
+
+    assert run(node.url, scenario) == [str(number) for number in range(1, 13)]
+
+
+def test_a_lease_is_released_although_its_renewals_were_cancelled_before_they_started(node):
+    async def scenario(client):
+        async with client.lease("report"):
+            cancel_other_tasks()
+            asyncio.get_running_loop().call_later(30, asyncio.current_task().cancel)
+
+    node.script({"token": "5", "ttl_remaining_millis": 30_000, "released": True})
+    run(node.url, scenario, deadline=3600)
+    assert node.requests[-1].method == "DELETE"

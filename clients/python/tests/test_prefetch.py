@@ -63,3 +63,20 @@ def test_the_last_ids_of_a_sequence_are_served(node, client):
     assert [request.body["count"] for request in node.requests[:3]] == [10, 5, 2]
     with pytest.raises(RefusedError, match="sequence_exhausted"):
         next(ids)
+
+
+def test_a_quiet_shop_burns_one_batch_and_prefetches_again_when_demand_returns(
+    node, client, monkeypatch
+):
+    ids = client.prefetch("orders")
+
+    def take_after(seconds):
+        now = time.time() + seconds
+        monkeypatch.setattr(time, "time", lambda: now)
+        return int(next(ids))
+
+    assert [take_after(seconds) for seconds in (0, 61, 61, 61)] == [1, 11, 12, 13]
+    assert [take_after(10) for _ in range(30)] == list(range(14, 44))
+    assert {request.body["count"] for request in node.requests[1:]} == {1}
+    assert [take_after(0) for _ in range(100)] == list(range(44, 144))
+    assert len(node.requests) < 34 + 20

@@ -7,6 +7,7 @@ import {
   type Compensation,
   type Document,
   type DocumentState,
+  type IdSource,
   type Lease,
   TidemarkError,
   type Transaction,
@@ -33,6 +34,8 @@ interface Command {
   corrects?: string;
   corrects_namespace?: string;
   workers: number;
+  max_age_ms?: number;
+  batch_size?: number;
   id?: string;
   reserve?: Record<string, number>;
   ttl_s?: number;
@@ -50,10 +53,12 @@ const lines = createInterface({ input: process.stdin })[Symbol.asyncIterator]();
 const bodyError = new Error("the scenario fails the body");
 const interruption = new Error("the scenario interrupts the block");
 const leases = new Map<string, Lease>();
+const sources = new Map<string, IdSource>();
 let client: Client;
 
 const operations: Record<string, (command: Command) => unknown> = {
   connect({ urls, deadline_ms: deadlineMs, api_key: apiKey, ca_file: caFile, fake, tokens }) {
+    sources.clear();
     const ca = caFile ? readFileSync(caFile) : undefined;
     const access = tokens ? { credentials: inTurn(tokens) } : { apiKey };
     client = fake ? new FakeClient() : new Client(urls, { deadlineMs, ca, ...access });
@@ -67,8 +72,9 @@ const operations: Record<string, (command: Command) => unknown> = {
     const { id, state } = await client.generateWithState(namespace, ref, fields);
     return { id, cancelled: state === "cancelled" };
   },
-  async prefetch({ namespace, workers, count = 1 }) {
-    const source = client.prefetch(namespace);
+  async prefetch({ namespace, workers, count = 1, max_age_ms: maxAgeMs, batch_size: batchSize }) {
+    const source = sources.get(namespace) ?? client.prefetch(namespace, { maxAgeMs, batchSize });
+    sources.set(namespace, source);
     const ids: string[] = [];
     const work = async () => {
       for (let taken = 0; taken < count; taken++) ids.push(await source.next());
@@ -81,7 +87,7 @@ const operations: Record<string, (command: Command) => unknown> = {
       ? Object.entries(counts ?? {}).map(([namespace, count]) => ({ namespace, count, date }))
       : counts;
     const caller = new AbortController();
-    const options = { ...(id && { id }), reserve, ttlSeconds, signal: caller.signal };
+    const options = { ...(id !== undefined && { id }), reserve, ttlSeconds, signal: caller.signal };
     const committed = await client.transaction(options, async (tx) => {
       for (const { url, body, raw_body: raw } of compensations) {
         await tx.compensate({ url, body: raw === undefined ? body : Buffer.from(raw) });
@@ -150,6 +156,9 @@ async function execute(command: Command): Promise<object> {
   } catch (error) {
     if (error === bodyError) return { error: { kind: "body" } };
     if (error === interruption) return { error: { kind: "interrupted" } };
+    if (error instanceof TypeError || error instanceof RangeError) {
+      return { error: { kind: "invalid", message: error.message } };
+    }
     if (!(error instanceof TidemarkError)) throw error;
     return { error: { kind: error.kind, code: error.code, message: error.message } };
   }

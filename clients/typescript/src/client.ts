@@ -76,7 +76,8 @@ export class Client {
 
   /** Creates a source of prefetched IDs, to keep and share. A gapless sequence refuses it. */
   prefetch(namespace: string, options: PrefetchOptions = {}): IdSource {
-    return new IdSource((count) => this.#generateUpTo(namespace, count), options);
+    const fetch = (count: number) => this.#generateUpTo(namespace, count);
+    return new IdSource(fetch, options, this.#cluster.deadlineMs);
   }
 
   /**

@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { Client, TidemarkError } from "tidemark-client";
-import { fakeCluster, json, problem, type Reply } from "./fake-cluster.js";
+import { errorOf, fakeCluster, json, problem, type Reply, stall } from "./fake-cluster.js";
 
 function sequence(max = Infinity): Reply {
   let last = 0;
@@ -47,4 +47,48 @@ test("smaller batches share the first one's deadline", async (t) => {
   const source = new Client(urls, { deadlineMs: 2_000 }).prefetch("orders");
   await assert.rejects(source.next(), TidemarkError);
   assert.ok(performance.now() - start < 5_000);
+});
+
+test("a quiet shop burns one batch, and prefetches again when demand returns", async (t) => {
+  t.mock.timers.enable({ apis: ["Date"] });
+  const { client, requests } = await fakeCluster(t, sequence());
+  const source = client.prefetch("orders");
+  const take = async (count: number, secondsApart: number) => {
+    const ids: string[] = [];
+    while (ids.length < count) {
+      t.mock.timers.tick(secondsApart * 1_000);
+      ids.push(await source.next());
+    }
+    return ids;
+  };
+  assert.deepEqual(await take(4, 61), ["1", "102", "103", "104"]);
+  assert.equal((await take(30, 10)).at(-1), "134");
+  assert.equal(requests.length, 34);
+  assert.equal((await take(500, 0)).at(-1), "634");
+  assert.ok(requests.length < 34 + 20);
+});
+
+test("an explicit batch size holds in a quiet shop", async (t) => {
+  t.mock.timers.enable({ apis: ["Date"] });
+  const source = (await fakeCluster(t, sequence())).client.prefetch("orders", { batchSize: 5 });
+  for (const id of ["1", "7", "13"]) {
+    assert.equal(await source.next(), id);
+    t.mock.timers.tick(61_000);
+  }
+});
+
+test("IDs that expire on their way go only to the callers that requested them", async (t) => {
+  t.mock.timers.enable({ apis: ["Date"] });
+  const source = (await fakeCluster(t, sequence())).client.prefetch("orders");
+  const before = source.next();
+  t.mock.timers.tick(61_000);
+  assert.deepEqual(await Promise.all([before, source.next()]), ["1", "102"]);
+});
+
+test("an earlier refill's error is reported if another refill takes too long", async (t) => {
+  const { urls } = await fakeCluster(t, problem(429, "overloaded", 600), stall);
+  const source = new Client(urls, { deadlineMs: 2_000 }).prefetch("orders");
+  const [first, second] = [errorOf(source.next()), errorOf(source.next())];
+  assert.equal((await first).code, "overloaded");
+  assert.equal(await second, await first);
 });

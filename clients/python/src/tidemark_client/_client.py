@@ -119,6 +119,7 @@ class Client:
         """Returns IDs that are fetched in the background. Keep the result, and call `next` on it.
 
         They are not ordered across processes, and are discarded after `max_age` seconds.
+        If most of a batch is, IDs are fetched only on demand until they are needed more often.
         A gapless sequence can't be prefetched.
         """
         return PrefetchedIds(self._cluster, namespace, max_age)
@@ -135,7 +136,7 @@ class Client:
 
 
 class AsyncClient(Operations):
-    """`Client` for asyncio. Use it on one event loop.
+    """`Client` for asyncio. Successive event loops can share it, each with its own connections.
 
     A cancelled call raises `CancelledError`, as asyncio requires. Its outcome is unknown, so
     give a gapless number a ref or an idempotency key of your own, with which you can repeat it.

@@ -10,7 +10,7 @@ from ._cluster import Cluster, log
 from ._enums import ErrorCode
 from ._errors import RefusedError, TidemarkError
 from ._forks import current_process
-from ._runtime import run_blocking
+from ._runtime import Event, run_blocking
 from ._stopwatch import Stopwatch
 
 
@@ -31,7 +31,7 @@ class _Lease:
         self._age = Stopwatch()
         self._seconds = 0.0
         self._stop = cluster.runtime.event()
-        self._stopped = cluster.runtime.event()
+        self._stopped: Event | None = None
 
     @property
     def token(self) -> int:
@@ -63,7 +63,8 @@ class _Lease:
         self._age = Stopwatch()
         self._token, self._seconds = await self._cluster.call(request, wire.lease)
         self._process = current_process()
-        self._cluster.runtime.spawn(self._keep(request, self._age, self._seconds / 3))
+        renewals = self._keep(request, self._age, self._seconds / 3)
+        self._stopped = self._cluster.runtime.spawn(renewals)
 
     async def _keep(self, request: wire.Request, age: Stopwatch, interval: float) -> None:
         try:
@@ -74,7 +75,6 @@ class _Lease:
                     return
         finally:
             self._expire()
-            self._stopped.set()
 
     async def _renew(self, request: wire.Request, age: Stopwatch) -> bool:
         """Returns false if the lease is lost."""
@@ -105,7 +105,8 @@ class _Lease:
         self._stop.set()
         self._expire()
         # A renewal that arrives after the release would acquire the lease again.
-        await self._stopped.wait(self._cluster.deadline)
+        if self._stopped is not None:
+            await self._stopped.wait(self._cluster.deadline)
         await self._delete(self.token)
 
     async def _delete(self, token: int) -> None:

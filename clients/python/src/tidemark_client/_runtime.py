@@ -12,15 +12,16 @@ import os
 import ssl
 import threading
 import time
-from collections.abc import Callable, Coroutine, Iterable
+from collections.abc import AsyncGenerator, Callable, Coroutine, Iterable
 from concurrent import futures
 from dataclasses import dataclass
 from typing import Any, Protocol, TypeVar, cast
 
 import httpx
 
-from ._forks import PerProcess
+from ._forks import PerProcess, current_process
 from ._interruptions import reraise_signal
+from ._loops import PerLoop
 
 T = TypeVar("T")
 Job = Coroutine[Any, Any, None]
@@ -63,6 +64,9 @@ class Event(Protocol):
     def set(self) -> None:
         """Wakes all current and future waiters."""
 
+    def is_set(self) -> bool:
+        """Returns whether the event is set."""
+
     async def wait(self, seconds: float) -> bool:
         """Returns whether the event was set in time."""
 
@@ -83,8 +87,11 @@ class Runtime(Protocol):
     def event(self) -> Event:
         """Creates an event that is not set."""
 
-    def spawn(self, job: Job) -> object:
-        """Runs a job in the background."""
+    def local(self, create: Callable[[], T]) -> PerProcess[T] | PerLoop[T]:
+        """Creates a value for each process or event loop, because jobs can't move between them."""
+
+    def spawn(self, job: Job) -> Event:
+        """Runs a job in the background. The event is set however it ends, even before it starts."""
 
     async def shield(self, job: Job) -> None:
         """Runs a job that continues if the calling task is cancelled."""
@@ -144,6 +151,9 @@ class _ThreadEvent:
 
     def set(self) -> None:
         self._event.set()
+
+    def is_set(self) -> bool:
+        return self._event.is_set()
 
     async def wait(self, seconds: float) -> bool:
         return self._event.wait(seconds)
@@ -211,8 +221,20 @@ class ThreadRuntime:
     def event(self) -> Event:
         return _ThreadEvent()
 
-    def spawn(self, job: Job) -> None:
-        threading.Thread(target=run_blocking, args=(job,), name="tidemark", daemon=True).start()
+    def local(self, create: Callable[[], T]) -> PerProcess[T]:
+        return PerProcess(create)
+
+    def spawn(self, job: Job) -> Event:
+        ended = _ThreadEvent()
+
+        def run() -> None:
+            try:
+                run_blocking(job)
+            finally:
+                ended.set()
+
+        threading.Thread(target=run, name="tidemark", daemon=True).start()
+        return ended
 
     async def shield(self, job: Job) -> None:
         await job
@@ -228,6 +250,9 @@ class _AsyncioEvent:
     def set(self) -> None:
         self._event.set()
 
+    def is_set(self) -> bool:
+        return self._event.is_set()
+
     async def wait(self, seconds: float) -> bool:
         # Before Python 3.12, asyncio.wait_for can lose a cancellation.
         waiter = asyncio.create_task(self._event.wait())
@@ -238,27 +263,47 @@ class _AsyncioEvent:
         return self._event.is_set()
 
 
+class _Connections:
+    """The connections of one event loop. They are closed when it shuts down."""
+
+    def __init__(self, tls: ssl.SSLContext) -> None:
+        self._http = httpx.AsyncClient(verify=tls, limits=_UNLIMITED, trust_env=False)
+        self._slots: dict[bytes, asyncio.Semaphore] = {}
+        self._closer: AsyncGenerator[None, None] | None = None
+
+    async def exchange(self, request: httpx.Request, work: Work) -> Response:
+        if self._closer is None:
+            self._closer = _close_at_shutdown(self._http)
+            await anext(self._closer)
+        node = request.url.netloc
+        async with self._slots.setdefault(node, asyncio.Semaphore(_REQUESTS_PER_NODE_MAX)):
+            work.started = True
+            response = await self._http.send(request)
+        return Response(response.status_code, response.headers, response.content)
+
+    async def close(self) -> None:
+        await self._http.aclose()
+
+
+async def _close_at_shutdown(http: httpx.AsyncClient) -> AsyncGenerator[None, None]:
+    # A loop has no shutdown hook, but `asyncio.run` finishes the generators that were started.
+    process = current_process()
+    try:
+        yield
+    finally:
+        if process == current_process():
+            await http.aclose()
+
+
 class AsyncioRuntime:
     def __init__(self, tls: ssl.SSLContext) -> None:
-        self._http = PerProcess(
-            lambda: httpx.AsyncClient(verify=tls, limits=_UNLIMITED, trust_env=False)
-        )
-        self._tasks: PerProcess[set[asyncio.Task[Any]]] = PerProcess(set)
-        self._slots: PerProcess[dict[bytes, asyncio.Semaphore]] = PerProcess(dict)
+        self._connections = PerLoop(lambda: _Connections(tls))
+        self._tasks: PerLoop[set[asyncio.Task[Any]]] = PerLoop(set)
 
     def send(self, request: httpx.Request, patience: float, seconds: float) -> Work:
         _set_timeout(request, patience, seconds)
-        node = request.url.netloc
-        slots = self._slots.get().setdefault(node, asyncio.Semaphore(_REQUESTS_PER_NODE_MAX))
         work = Work()
-
-        async def exchange() -> Response:
-            async with slots:
-                work.started = True
-                response = await self._http.get().send(request)
-            return Response(response.status_code, response.headers, response.content)
-
-        return self._run_as_task(work, exchange)
+        return self._run_as_task(work, lambda: self._connections.get().exchange(request, work))
 
     def invoke(self, callback: Callable[[], object], seconds: float) -> Work:
         async def run() -> object:
@@ -278,7 +323,7 @@ class AsyncioRuntime:
                 reraise_signal(error)
                 return error
 
-        work.future = self.spawn(run())
+        work.future = self._start(run())
         return work
 
     async def wait(self, works: Iterable[Work], seconds: float) -> None:
@@ -291,7 +336,16 @@ class AsyncioRuntime:
     def event(self) -> Event:
         return _AsyncioEvent()
 
-    def spawn(self, job: Coroutine[Any, Any, T]) -> asyncio.Task[T]:
+    def local(self, create: Callable[[], T]) -> PerLoop[T]:
+        return PerLoop(create)
+
+    def spawn(self, job: Job) -> Event:
+        # A task that is cancelled before its first step runs no `finally` of its own.
+        ended = _AsyncioEvent()
+        self._start(job).add_done_callback(lambda _: ended.set())
+        return ended
+
+    def _start(self, job: Coroutine[Any, Any, T]) -> asyncio.Task[T]:
         tasks = self._tasks.get()
         task = asyncio.create_task(job, name="tidemark")
         tasks.add(task)
@@ -299,10 +353,10 @@ class AsyncioRuntime:
         return task
 
     async def shield(self, job: Job) -> None:
-        await asyncio.shield(self.spawn(job))
+        await asyncio.shield(self._start(job))
 
     async def close(self) -> None:
         for _ in range(_CANCELLATIONS_MAX):  # httpx can lose one.
             if tasks := [task for task in self._tasks.get() if task.cancel()]:
                 await asyncio.wait(tasks, timeout=0.1)
-        await self._http.get().aclose()
+        await self._connections.get().close()

@@ -52,6 +52,13 @@ final class Demand {
     return (int) now;
   }
 
+  /** Starts again from the minimum, without regard to earlier demand. */
+  void reset(long taken, long nowNanos) {
+    held = heldMin;
+    sampleTaken = taken;
+    sampleNanos = nowNanos;
+  }
+
   /** Doubles the estimate, because a caller had to wait. */
   void ranDry() {
     held = bounded(2 * held);

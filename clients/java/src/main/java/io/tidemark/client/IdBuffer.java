@@ -3,6 +3,7 @@ package io.tidemark.client;
 import io.tidemark.client.Clocks.Moment;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
@@ -32,6 +33,8 @@ final class IdBuffer {
 
   /** The number of IDs that expired. */
   private final AtomicLong expiredCount = new AtomicLong();
+
+  private final AtomicBoolean expiredMostlyUnused = new AtomicBoolean();
 
   private static final class Block {
     private final String[] ids;
@@ -96,7 +99,11 @@ final class IdBuffer {
     Moment now = clocks.now();
     if (now.nanosSince(block.requestedAt) > ageNanosMax) {
       int there = block.ids.length;
-      expiredCount.addAndGet(1 + Math.max(0, there - block.taken.getAndSet(there)));
+      long unused = 1 + Math.max(0, there - block.taken.getAndSet(there));
+      expiredCount.addAndGet(unused);
+      if (2 * unused > there) {
+        expiredMostlyUnused.set(true);
+      }
       return false;
     }
     if (position >= lowAt.get() && lowAt.getAndSet(NEVER) != NEVER) {
@@ -134,6 +141,11 @@ final class IdBuffer {
 
   long expiredCount() {
     return expiredCount.get();
+  }
+
+  /** Returns whether a block has expired mostly unused since the last call. */
+  boolean pollExpiredMostlyUnused() {
+    return expiredMostlyUnused.getAndSet(false);
   }
 
   /** Arranges for {@link #low} to be called once this many IDs have been taken or have expired. */

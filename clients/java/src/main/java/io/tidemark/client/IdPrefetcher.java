@@ -32,6 +32,7 @@ final class IdPrefetcher {
   }
 
   private final String namespace;
+  private final PrefetchSettings settings;
   private final Source source;
   private final long waitMillisMax;
   private final Transport transport;
@@ -43,6 +44,7 @@ final class IdPrefetcher {
 
   // Guarded by this.
   private final Demand demand;
+  private @Nullable QuietPeriod quiet;
   private int fetches;
   private long inFlight;
   private long dryAt = -1;
@@ -60,6 +62,7 @@ final class IdPrefetcher {
       Transport transport,
       Clocks clocks) {
     this.namespace = namespace;
+    this.settings = settings;
     this.source = source;
     this.waitMillisMax = waitMillisMax;
     this.transport = transport;
@@ -158,7 +161,7 @@ final class IdPrefetcher {
       dryAt = stock.appendedCount();
     }
     spoiledBefore = spoiled;
-    int held = demand.held(stock.consumedCount() - spoiled, clocks.now().nanos());
+    int held = target(stock.consumedCount() - spoiled);
     long left = stock.appendedCount() + inFlight - stock.consumedCount() - waiters;
     long missing = left <= held / 2 ? held - left : 0;
     while (missing > 0 && fetches < FETCHES_MAX) {
@@ -174,11 +177,28 @@ final class IdPrefetcher {
     return blocks;
   }
 
+  /** Returns how many IDs to hold besides those that callers wait for. */
+  private int target(long taken) {
+    Clocks.Moment now = clocks.now();
+    if (stock.pollExpiredMostlyUnused()) {
+      quiet = new QuietPeriod(settings.ageMillisMax(), taken, now);
+    }
+    if (quiet != null) {
+      if (!quiet.isOver(taken, now)) {
+        return settings.quietHeld();
+      }
+      quiet = null;
+      demand.reset(taken, now.nanos());
+    }
+    return demand.held(taken, now.nanos());
+  }
+
   private void fetch(int count) {
     Clocks.Moment requestedAt = clocks.now();
     var unused =
-        source
-            .fetch(count)
+        // A source that throws must release its place among the fetches too.
+        CompletableFuture.completedFuture(count)
+            .thenCompose(source::fetch)
             .handle(
                 (ids, failure) -> {
                   if (ids != null) {

@@ -31,12 +31,13 @@ public final class PrefetchedIds {
       PrefetchSettings settings,
       AsyncTidemarkClient client,
       Transport transport) {
+    IdRequest request = IdRequest.of(namespace);
     // End a little early, so that a fetch reports its error before waiting callers time out.
     AsyncTidemarkClient fetcher = client.within(client.millisMax() - client.millisMax() / 10);
     return start(
         namespace,
         settings,
-        count -> fetcher.generate(namespace, count),
+        count -> fetcher.generate(request.count(count)),
         client.millisMax(),
         transport);
   }

@@ -3,7 +3,9 @@ package io.tidemark.client;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
@@ -28,16 +30,19 @@ public final class TidemarkClient implements AutoCloseable {
   private final Transport transport;
   private final Nodes nodes;
   private final AsyncTidemarkClient async;
+  private final Map<String, PrefetchSettings> prefetchSettings;
   private final ConcurrentMap<String, PrefetchedIds> prefetched;
 
   private TidemarkClient(
       Transport transport,
       Nodes nodes,
       AsyncTidemarkClient async,
+      Map<String, PrefetchSettings> prefetchSettings,
       ConcurrentMap<String, PrefetchedIds> prefetched) {
     this.transport = transport;
     this.nodes = nodes;
     this.async = async;
+    this.prefetchSettings = prefetchSettings;
     this.prefetched = prefetched;
   }
 
@@ -52,6 +57,7 @@ public final class TidemarkClient implements AutoCloseable {
 
   /** Configures the addresses, credentials and deadline of a client. */
   public static final class Builder {
+    private final Map<String, PrefetchSettings> prefetchSettings = new HashMap<>();
     private List<Node> nodes = List.of();
     private Credentials credentials = Credentials.NONE;
     private @Nullable SSLContext tls;
@@ -98,6 +104,12 @@ public final class TidemarkClient implements AutoCloseable {
       return this;
     }
 
+    /** Sets how {@link TidemarkClient#ids(String)} prefetches a namespace. This fetches nothing. */
+    public Builder prefetch(String namespace, PrefetchSettings settings) {
+      prefetchSettings.put(Arguments.notEmpty("namespace", namespace), settings);
+      return this;
+    }
+
     public TidemarkClient build() {
       if (nodes.isEmpty()) {
         throw new IllegalArgumentException("a client needs the address of a node: urls(...)");
@@ -111,6 +123,7 @@ public final class TidemarkClient implements AutoCloseable {
           transport,
           known,
           new AsyncTidemarkClient(transport, known, deadline.toMillis()),
+          Map.copyOf(prefetchSettings),
           new ConcurrentHashMap<>());
     }
   }
@@ -125,7 +138,11 @@ public final class TidemarkClient implements AutoCloseable {
   /** Returns a view of this client with a different deadline per call. */
   public TidemarkClient within(Duration deadline) {
     return new TidemarkClient(
-        transport, nodes, async.within(positive(deadline).toMillis()), prefetched);
+        transport,
+        nodes,
+        async.within(positive(deadline).toMillis()),
+        prefetchSettings,
+        prefetched);
   }
 
   /** Returns the asynchronous API. */
@@ -161,6 +178,8 @@ public final class TidemarkClient implements AutoCloseable {
   /**
    * Returns the number of a document, assigning one if necessary. The same ref always gets the same
    * number, from any client and after any failure.
+   *
+   * @throws IllegalArgumentException if the ref is empty
    */
   public String generateFor(String namespace, String ref) {
     return generate(IdRequest.of(namespace).ref(ref)).get(0);
@@ -280,11 +299,11 @@ public final class TidemarkClient implements AutoCloseable {
 
   /**
    * Like {@link #ids(String)}, with custom settings. All callers share one buffer per namespace, so
-   * they must pass the same settings.
+   * they must pass the same settings, and those of {@link Builder#prefetch} if it has any.
    */
   public PrefetchedIds ids(String namespace, PrefetchSettings settings) {
     PrefetchedIds ids = prefetched.computeIfAbsent(namespace, name -> prefetch(name, settings));
-    if (!ids.settings().equals(settings)) {
+    if (!ids.settings().hasSameBounds(settings)) {
       throw new IllegalStateException(
           "the IDs of %s are fetched with other settings already: %s"
               .formatted(namespace, ids.settings()));
@@ -292,7 +311,8 @@ public final class TidemarkClient implements AutoCloseable {
     return ids;
   }
 
-  private PrefetchedIds prefetch(String namespace, PrefetchSettings settings) {
+  private PrefetchedIds prefetch(String namespace, PrefetchSettings unlessConfigured) {
+    PrefetchSettings settings = prefetchSettings.getOrDefault(namespace, unlessConfigured);
     return PrefetchedIds.start(namespace, settings, async, transport);
   }
 

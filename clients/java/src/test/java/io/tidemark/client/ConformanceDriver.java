@@ -50,6 +50,8 @@ final class ConformanceDriver {
       return Map.of("error", Map.of("kind", "body"));
     } catch (InterruptedException e) {
       return Map.of("error", Map.of("kind", "interrupted"));
+    } catch (IllegalArgumentException e) {
+      return Map.of("error", Map.of("kind", "invalid", "detail", e.toString()));
     } catch (TidemarkException e) {
       String kind = word(e.kind()).replace("outcome_", "");
       return Map.of("error", Map.of("kind", kind, "code", e.code(), "detail", e.detail()));
@@ -67,7 +69,7 @@ final class ConformanceDriver {
         Generated generated = client().generateWithState(idRequest(request).ref(ref));
         yield Map.of("id", generated.id(), "cancelled", generated.cancelled());
       }
-      case "prefetch" -> prefetch(namespace, request.number("workers"), request.number("count"));
+      case "prefetch" -> prefetch(request);
       case "transaction" -> json(transaction(request));
       case "get_transaction" ->
           client().transaction(request.text("id")).map(ConformanceDriver::json).orElse(Json.NULL);
@@ -91,7 +93,7 @@ final class ConformanceDriver {
               .isValid(
                   header -> (String) members(request, "headers").get(header),
                   request.text("body").getBytes(UTF_8));
-      default -> throw new IllegalArgumentException("unknown op: " + request.text("op"));
+      default -> throw new IllegalStateException("unknown op: " + request.text("op"));
     };
   }
 
@@ -157,8 +159,16 @@ final class ConformanceDriver {
     return ids;
   }
 
-  private List<String> prefetch(String namespace, long workers, long count) {
-    PrefetchedIds source = client().ids(namespace);
+  private List<String> prefetch(JsonObject request) throws MalformedResponseException {
+    long workers = request.number("workers");
+    long count = request.number("count");
+    long ageMillis = request.number("max_age_ms");
+    String namespace = request.text("namespace");
+    PrefetchedIds source =
+        ageMillis == 0
+            ? client().ids(namespace)
+            : client()
+                .ids(namespace, PrefetchSettings.defaults().ageMax(Duration.ofMillis(ageMillis)));
     List<CompletableFuture<List<String>>> taken = new ArrayList<>();
     for (long i = 0; i < workers; i++) {
       taken.add(
@@ -170,9 +180,10 @@ final class ConformanceDriver {
   }
 
   private Transaction transaction(JsonObject request) throws Exception {
-    String id = request.text("id");
     TransactionRequest order =
-        id.isEmpty() ? TransactionRequest.unnamed() : TransactionRequest.named(id);
+        request.fields().containsKey("id")
+            ? TransactionRequest.named(request.text("id"))
+            : TransactionRequest.unnamed();
     for (Map.Entry<?, ?> item : members(request, "reserve").entrySet()) {
       int count = ((Long) item.getValue()).intValue();
       var numbers = TransactionRequest.Item.of((String) item.getKey()).count(count);
