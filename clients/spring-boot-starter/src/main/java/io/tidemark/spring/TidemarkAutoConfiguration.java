@@ -20,13 +20,18 @@ import org.springframework.orm.jpa.LocalContainerEntityManagerFactoryBean;
 
 /** Creates a client bean unless the application defines one, and uses it for entity IDs. */
 @AutoConfiguration
-@EnableConfigurationProperties({TidemarkProperties.class, TidemarkSslProperties.class})
+@EnableConfigurationProperties({
+  TidemarkProperties.class,
+  TidemarkPrefetchProperties.class,
+  TidemarkSslProperties.class
+})
 public class TidemarkAutoConfiguration {
 
   @Bean
   @ConditionalOnMissingBean
   TidemarkClient tidemarkClient(
       TidemarkProperties properties,
+      TidemarkPrefetchProperties prefetch,
       TidemarkSslProperties ssl,
       ObjectProvider<SslBundles> bundles,
       ObjectProvider<CredentialProvider> credentials) {
@@ -35,6 +40,7 @@ public class TidemarkAutoConfiguration {
             .urls(properties.urls())
             .apiKey(properties.apiKey())
             .deadline(properties.deadline());
+    prefetch.applyTo(builder);
     ssl.sslContext(bundles::getObject).ifPresent(builder::sslContext);
     credentials.ifAvailable(builder::credentials);
     return builder.build();

@@ -1,14 +1,20 @@
 package io.tidemark.spring;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.sun.net.httpserver.HttpServer;
 import io.tidemark.client.CredentialProvider;
+import io.tidemark.client.PrefetchSettings;
 import io.tidemark.client.TidemarkClient;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.springframework.beans.factory.BeanCreationException;
 import org.springframework.boot.test.util.TestPropertyValues;
 import org.springframework.context.annotation.AnnotationConfigApplicationContext;
 
@@ -38,6 +44,38 @@ final class ClientBeanTest {
     }
 
     assertEquals(1, calls.get());
+  }
+
+  @Test
+  void eachNamespaceHasItsOwnPrefetchSettings() throws IOException {
+    try (FakeNode node = new FakeNode(HttpServer.create())) {
+      TidemarkClient client =
+          start(
+              "tidemark.urls=" + node.url(),
+              "tidemark.prefetch.shop_orders.held-max=1",
+              "tidemark.prefetch[shop.tickets].age-max=5s",
+              "tidemark.prefetch[shop.tickets].held-min=20",
+              "tidemark.prefetch[shop.tickets].held-max=30");
+
+      assertEquals(FakeNode.FIRST, Long.parseLong(client.ids("shop_orders").next()));
+      assertFalse(node.hasIssued(FakeNode.FIRST + 2));
+      PrefetchSettings tickets =
+          PrefetchSettings.defaults().ageMax(Duration.ofSeconds(5)).held(20, 30);
+      assertEquals(client.ids("shop.tickets"), client.ids("shop.tickets", tickets));
+      assertEquals(client.ids("others"), client.ids("others", PrefetchSettings.defaults()));
+    }
+  }
+
+  @Test
+  void invalidPrefetchSettingsAreNamedAtStartup() {
+    BeanCreationException failure =
+        assertThrows(
+            BeanCreationException.class,
+            () ->
+                start(
+                    "tidemark.prefetch.orders.held-min=5", "tidemark.prefetch.orders.held-max=4"));
+
+    assertTrue(failure.getMessage().contains("tidemark.prefetch.orders"), failure::getMessage);
   }
 
   @Test
