@@ -118,8 +118,12 @@ final class IdPrefetcher {
         : TidemarkException.unavailable(TidemarkException.NO_ANSWER, late);
   }
 
-  /** Hands buffered IDs to waiting callers, in arrival order. */
-  private void serve() {
+  /**
+   * Hands buffered IDs to waiting callers, in arrival order. Without the lock, a refill could see
+   * an ID as taken and its caller as still waiting, and fetch one too many. The callers' callbacks
+   * run on the executor.
+   */
+  private synchronized void serve() {
     while (!waiting.isEmpty()) {
       String id = stock.take();
       if (id == null) {
