@@ -69,10 +69,10 @@ final class QueryParametersTest extends SharedServer {
     }
     foreign.removeAll(honoured);
     foreign.remove("tenant");
-    foreign.removeAll(
-        List.of("from", "order", "page_size", "include_deleted")); // Ignored, as released.
-    if (!fields(own).contains("overwrite")) {
-      foreign.remove("overwrite");
+    foreign.removeAll(List.of("from", "order")); // Ignored, as released.
+    foreign.removeIf(name -> isLaterName(own, name) && !fields(own).contains(name));
+    if (method.equals("GET") && !honoured.contains("state")) {
+      foreign.add("state");
     }
     if (route.matches(READS)) {
       foreign.remove("dry_run");
@@ -210,12 +210,24 @@ final class QueryParametersTest extends SharedServer {
     return server.send(parts[0], parts[1] + query, BodyPublishers.ofString(body));
   }
 
+  /** Returns whether the route's group gained the name after a release that ignored it. */
+  private static boolean isLaterName(JsonNode operation, String name) {
+    return name.matches(
+        switch (group(operation)) {
+          case "numbering" -> "closed_through|overwrite|immediate_retention";
+          case "Files" -> "overwrite";
+          case "Cluster" -> "step_limit|time";
+          case "Access" -> "claims|search|state|to|page_size|include_deleted";
+          default -> "";
+        });
+  }
+
   private static String group(JsonNode operation) {
     String tag = operation.at("/tags/0").asText();
     return NUMBERING.contains(tag) ? "numbering" : tag;
   }
 
-  private static List<String> parameters(JsonNode operation) {
+  static List<String> parameters(JsonNode operation) {
     return operation
         .path("parameters")
         .valueStream()
@@ -224,7 +236,7 @@ final class QueryParametersTest extends SharedServer {
         .toList();
   }
 
-  private static List<String> fields(JsonNode operation) {
+  static List<String> fields(JsonNode operation) {
     String schema = operation.at("/requestBody/content/application~1json/schema/$ref").asText("#");
     return Contract.DOCUMENT.at(schema.substring(1) + "/properties").properties().stream()
         .map(field -> field.getKey())

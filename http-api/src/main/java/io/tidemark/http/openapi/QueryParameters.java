@@ -211,20 +211,35 @@ public final class QueryParameters implements QueryCheck {
     /** The tags whose routes are all related. */
     private static final Set<String> ISSUING = Set.of("IDs", "Namespaces", "Transactions");
 
+    private static final String ISSUING_GROUP = "Issuing";
+
+    /**
+     * The names that a group of related routes gained after its first release. Its other routes
+     * have always ignored them. {@code ReleasedRoutesTest} finds those that are missing here.
+     */
+    private static final Map<String, Set<String>> LATER_NAMES =
+        Map.of(
+            ISSUING_GROUP,
+            Set.of("closed_through", "overwrite", "immediate_retention"),
+            "Files",
+            Set.of("overwrite"),
+            "Cluster",
+            Set.of("step_limit", "time"),
+            "Access",
+            Set.of("claims", "search", "state", "to", "page_size", "include_deleted"));
+
     static final Map<String, Rules> RULES = build();
 
     /** The names of a route. Each query parameter maps to its default value, or to "". */
     private record Names(
-        String route, Map<String, String> queryParameters, List<String> bodyFields) {}
+        String route, String group, Map<String, String> queryParameters, List<String> bodyFields) {}
 
     private static Map<String, Rules> build() {
       GeneratedDocument document = GeneratedDocument.read();
       Map<String, List<Names>> groups = new HashMap<>();
       for (GeneratedDocument.Operation operation : document.operations()) {
-        String tag = operation.json().at("/tags/0").asText();
-        groups
-            .computeIfAbsent(ISSUING.contains(tag) ? "" : tag, _ -> new ArrayList<>())
-            .add(names(document, operation));
+        Names names = names(document, operation);
+        groups.computeIfAbsent(names.group(), _ -> new ArrayList<>()).add(names);
       }
       Map<String, Rules> table = new HashMap<>();
       for (List<Names> related : groups.values()) {
@@ -239,8 +254,10 @@ public final class QueryParameters implements QueryCheck {
     }
 
     private static Names names(GeneratedDocument document, GeneratedDocument.Operation operation) {
+      String tag = operation.json().at("/tags/0").asText();
       return new Names(
           operation.route(),
+          ISSUING.contains(tag) ? ISSUING_GROUP : tag,
           operation
               .json()
               .path("parameters")
@@ -306,8 +323,9 @@ public final class QueryParameters implements QueryCheck {
       }
       for (Names other : related) {
         String reason = "%s (it belongs to %s)".formatted(unsupported, other.route());
-        other.queryParameters().keySet().forEach(name -> refused.putIfAbsent(name, reason));
-        other.bodyFields().forEach(name -> refused.putIfAbsent(name, reason));
+        Stream.concat(other.queryParameters().keySet().stream(), other.bodyFields().stream())
+            .filter(name -> !LATER_NAMES.getOrDefault(call.group(), Set.of()).contains(name))
+            .forEach(name -> refused.putIfAbsent(name, reason));
       }
       if (call.route().startsWith("GET ")) {
         OF_READS.forEach(name -> refused.putIfAbsent(name, unsupported));
@@ -322,12 +340,6 @@ public final class QueryParameters implements QueryCheck {
       // Released clients may tag their requests with these.
       refused.remove("from");
       refused.remove("order");
-      // No route had these in 1.1.0, so all ignored them.
-      refused.remove("page_size");
-      refused.remove("include_deleted");
-      if (!call.bodyFields().contains("overwrite")) {
-        refused.remove("overwrite");
-      }
       return Map.copyOf(refused);
     }
   }
