@@ -109,6 +109,7 @@ public final class NamespaceService {
       Options options) {
     SequenceForecast.requireKnownZone(name, rule);
     requireSupported(name, rule);
+    EpochCheck.require(state.ungated(), new NamespaceKey(context.tenant(), name), rule);
     EpochFloor floor = state.ungated().readLocal(view -> view.cluster().floor());
     // Only a restored cluster needs the flag, and older members would not understand it.
     boolean asserted = neverIssued && floor.values() > 0;

@@ -228,6 +228,9 @@ public final class FeatureLevel {
   /** Enables counting each tenant's documents, imports and transactions by day. */
   public static final int TENANT_USAGE = 11;
 
+  /** Enables a snowflake epoch with milliseconds, other than that of a preset. */
+  public static final int FINE_EPOCHS = 11;
+
   /** Enables snowflake layouts with more than 22 worker bits. */
   public static final int WIDE_WORKERS = 11;
 
