@@ -59,11 +59,16 @@ final class ColumnChoice {
           "has no column for the words of --state; name it with --column state=HEADING");
     }
     int type = header.headed(Headings.TYPE).stream().findFirst().orElse(-1);
-    return new ChosenColumns(
-        header,
-        positions,
-        type,
-        cancellations().stream().filter(i -> !positions.containsValue(i)).toList());
+    ChosenColumns columns =
+        new ChosenColumns(
+            header,
+            positions,
+            type,
+            cancellations().stream().filter(i -> !positions.containsValue(i)).toList());
+    if (options.heading(Column.ID) == null) {
+      checkNumbers(columns, findings);
+    }
+    return columns;
   }
 
   /** Returns whether any of the first rows has an ID. */
@@ -120,6 +125,34 @@ final class ColumnChoice {
       throw noHeader();
     }
     return id;
+  }
+
+  /** Warns if an unused column looks more like the documents' numbers, and asks if it must be. */
+  private void checkNumbers(ChosenColumns columns, FileFindings findings) {
+    ScatteredNumbers scattered = new ScatteredNumbers(columns, ids, sample);
+    List<Integer> runs =
+        scattered.runsAmong(
+            candidates.fittingIds().stream().filter(columns.others()::contains).toList());
+    if (runs.isEmpty()) {
+      return;
+    }
+    List<Integer> refuting =
+        findings.isComparison()
+            ? List.of()
+            : runs.stream().filter(scattered::areRefutedBy).toList();
+    if (!refuting.isEmpty()) {
+      throw new UnreadableFileException(
+          "has numbers in the column '%s' that don't follow the dates, while those in %.300s do; choose the documents' numbers with --column id=HEADING"
+              .formatted(columns.heading(Column.ID), header.quoted(refuting)),
+          question(
+              Column.ID,
+              Stream.concat(refuting.stream(), Stream.of(columns.position(Column.ID))).toList()));
+    }
+    findings.warn(
+        "the numbers are read from the column '%s', but they are scattered, while those in %.300s"
+            + " are consecutive; imported numbers can't be changed, so check that, and name the"
+            + " right column with --column id=HEADING",
+        columns.heading(Column.ID), header.quoted(runs));
   }
 
   /** If nothing fits, the rows' problems will say more than a refusal of the file. */

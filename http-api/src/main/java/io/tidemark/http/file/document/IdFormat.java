@@ -13,6 +13,7 @@ import io.tidemark.template.UnreadableIdException;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -33,14 +34,18 @@ public final class IdFormat {
   /** Null if the IDs are neither templated nor numbers. */
   private final @Nullable TypedIds typed;
 
+  /** The distance between consecutive IDs; 0 if their text doesn't show their order. */
+  private final long step;
+
   /** Each row asks several questions about its ID. */
   private String latestText = "";
 
   private Optional<TypedIds.Match> latestMatch = Optional.empty();
 
-  private IdFormat(String kind, @Nullable TypedIds typed) {
+  private IdFormat(String kind, @Nullable TypedIds typed, long step) {
     this.kind = kind;
     this.typed = typed;
+    this.step = step;
   }
 
   /** Returns the format of a namespace's IDs. */
@@ -50,7 +55,12 @@ public final class IdFormat {
         kind,
         (kind.equals("sequence") || kind.startsWith("snowflake"))
             ? new TypedIds(templates(namespace.sequence()), _ -> Optional.empty())
-            : null);
+            : null,
+        (kind.equals("sequence") && !isOpaque(namespace)) ? step(namespace.sequence()) : 0);
+  }
+
+  private static long step(Namespace.@Nullable SequenceSettings rule) {
+    return (rule == null || rule.step() == null) ? 1 : rule.step();
   }
 
   /** Returns whether a namespace prints its values in a secret order. */
@@ -89,6 +99,12 @@ public final class IdFormat {
   /** Returns the period, series and date that the ID prints. */
   public Optional<PrintedId> read(String text) {
     return match(text).map(TypedIds.Match::printed);
+  }
+
+  /** Returns a number that is one higher for the next ID; empty if the text doesn't show one. */
+  OptionalLong ordinal(String text) {
+    Optional<PrintedId> id = step == 0 ? Optional.empty() : read(text);
+    return id.isPresent() ? OptionalLong.of(id.get().number() / step) : OptionalLong.empty();
   }
 
   /** Returns the ID as the template prints it, or else the text. */
