@@ -21,6 +21,8 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Importing and reconciling files. */
 final class UploadsTest extends SharedServer {
@@ -99,6 +101,18 @@ final class UploadsTest extends SharedServer {
     assertEquals(2, without.imported());
     assertTrue(without.warnings().stream().anyMatch(each -> each.contains("without a ref")));
     assertEquals(2, upload("column=ref=Order", file).imported());
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"column=ref=", "column=ref=Key", "column=transaction=Key"})
+  void theOptionsInTheWarningUndoWhatAnOrdersStatusCancelled(String keys) throws Exception {
+    String file = "Invoice no,Key,Order Status\n1,o1,Completed\n2,o2,Cancelled";
+
+    assertTrue(upload(keys, file).warnings().toString().contains("--state 'Cancelled=issued'"));
+    assertEquals(List.of("issued", "cancelled"), listed("state"));
+    assertEquals(1, upload(keys + "&state=Cancelled=issued&overwrite=true", file).updated());
+    assertEquals(List.of("issued", "issued"), listed("state"));
+    assertTrue(upload(keys + "&update=true", file).warnings().toString().contains("is final"));
   }
 
   @Test

@@ -68,6 +68,13 @@ enum Headings {
   private static final Pattern STATUS_OF =
       Pattern.compile(" ?status$|^(?:status|statut|etat|estado|stato) (?:\\w{1,3} )*");
 
+  private static final Pattern ORDER_OR_PAYMENT =
+      Vocabulary.anyOf(
+          """
+          (?:order|payment|financial|billing)(?: state)?, bestell(?:ung)?, auftrags?, zahl(?:ungs?)?,
+          commande, paiement, pedido, pago, pagamento, ordine, bestel(?:ling)?, betaal, betaling
+          """);
+
   private final Pattern pattern;
 
   Headings(String patterns) {
@@ -98,9 +105,18 @@ enum Headings {
 
   /** Tells "Status" and "Statut de la facture" from the status of an order or a subscription. */
   static boolean isDocumentStatus(String heading) {
-    String subject = STATUS_OF.matcher(words(heading)).replaceFirst("");
+    String subject = subjectOfStatus(heading);
     return STATUS.includes(heading)
         || (DOCUMENT_NUMBER.includes(subject) && !subject.equals("billing"));
+  }
+
+  /** Tells the status of an order or its payment from that of a delivery or a subscription. */
+  static boolean isOrderStatus(String heading) {
+    return ORDER_OR_PAYMENT.matcher(subjectOfStatus(heading)).matches();
+  }
+
+  private static String subjectOfStatus(String heading) {
+    return STATUS_OF.matcher(words(heading)).replaceFirst("");
   }
 
   /** Recognizes "issued_at" and "Invoice created", but not "Invoice due". */

@@ -36,6 +36,7 @@ final class StateColumns {
   private final List<CancellationMarks> markColumns;
   private final CancellationHints hints;
   private final PaidOrCancelled paidOrCancelled;
+  private final OrderCancellations orders;
   private final StateQuestion struck = new StateQuestion();
   private final StateQuestion unused = new StateQuestion();
   private final Map<String, Optional<RowState>> meanings = new HashMap<>();
@@ -68,6 +69,7 @@ final class StateColumns {
         marked.stream().map(i -> new CancellationMarks(columns, i, options, plausible)).toList();
     this.hints = new CancellationHints(columns, marked, Set.copyOf(named.values()), findings);
     this.paidOrCancelled = new PaidOrCancelled(columns);
+    this.orders = new OrderCancellations(columns);
     this.isStatusAssumed =
         options.heading(Column.STATE) == null
             && !columns.header().isMissing()
@@ -96,6 +98,10 @@ final class StateColumns {
     if (marked != null) {
       return marked;
     } else if (isDoubtful) {
+      // A column such as "Voided" is about the document, and doesn't confirm this cancellation.
+      if (markColumns.isEmpty() && !findings.isComparison() && orders.cancels(row)) {
+        return state;
+      }
       reportAssumed(row, id, Cells.oneLine(status));
       return findings.isComparison() ? state : null;
     } else if (state == RowState.SKIP) {
@@ -134,6 +140,7 @@ final class StateColumns {
   /** Asks the questions that depend on all rows. */
   void finish() {
     hints.warn();
+    orders.warn(options, findings);
     markColumns.forEach(marks -> marks.ask(findings));
     struck.askOrWarn(findings, "is struck through", STRUCK);
     unused.askOrWarn(

@@ -119,7 +119,7 @@ final class ColumnChoiceTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"Subscription status", "Delivery"})
+  @CsvSource({"Subscription status", "Delivery", "Delivery status", "Order delivery status"})
   void aColumnThatResemblesAStatusCancelsOnlyIfTheUserSaysSo(String heading) throws Exception {
     String text = "No," + heading + "\n7,canceled";
 
@@ -127,6 +127,39 @@ final class ColumnChoiceTest {
     for (String option : List.of("state canceled=cancelled", "column state=" + heading)) {
       assertEquals(List.of("7 cancelled"), ReadFile.of(PLAIN, text, option).documents());
     }
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "Order Status",
+    "Payment status",
+    "payment_state",
+    "Financial Status",
+    "Zahlungsstatus",
+    "Statut de la commande",
+    "Estado del pedido"
+  })
+  void theStatusOfAnOrderOrItsPaymentCancelsWithAWarning(String heading) throws Exception {
+    String text = "No," + heading + "\n7,Cancelled\n8,paid";
+    ReadFile file = ReadFile.of(PLAIN, text);
+
+    assertEquals(List.of("7 cancelled", "8 issued"), file.documents());
+    assertTrue(file.warnings().getLast().matches(".*--state 'Cancelled=issued'.*--overwrite.*"));
+    for (String option : List.of("state cancelled=cancelled", "column state=" + heading)) {
+      assertEquals(List.of(), ReadFile.of(PLAIN, text, option).warnings());
+    }
+    assertEquals(List.of(), ReadFile.of(PLAIN, text.replace("Cancelled", "open")).warnings());
+  }
+
+  @Test
+  void aCancelledOrderIsAQuestionOnlyIfAnotherColumnDisagrees() throws Exception {
+    for (String text : inBothOrders("No,Delivery status,Order status / 7,cancelled,cancelled")) {
+      assertEquals(List.of("7 cancelled"), ReadFile.of(PLAIN, text).documents(), text);
+    }
+    assertTrue(answers("No,Order status,Voided\n7,cancelled,no").contains("cancelled=issued"));
+    assertTrue(
+        answers("No,Order status,Delivery status\n7,cancelled,shipped")
+            .contains("state=Order status"));
   }
 
   @Test
