@@ -123,7 +123,9 @@ final class ColumnCandidates {
   }
 
   private boolean countsDown(int position) {
-    if (sample.count(position, ColumnCandidates::isCounter) < 2) {
+    List<String> counters = sample.cells(position).filter(ColumnCandidates::isCounter).toList();
+    // Numbers that begin with 1, or with 2 and 1, don't count the many rows that follow.
+    if (counters.size() < 2 || Long.parseLong(counters.getFirst()) * 2 <= counters.size()) {
       return false;
     }
     long previous = 0;
