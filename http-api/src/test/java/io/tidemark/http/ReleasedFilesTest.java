@@ -1,0 +1,46 @@
+package io.tidemark.http;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Collectors;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvFileSource;
+
+/**
+ * A file that a release imported correctly is still imported, with the same documents and without a
+ * question. {@code imports.tsv} has what those releases recorded.
+ */
+final class ReleasedFilesTest extends SharedServer {
+
+  private static final String DOCUMENTS = "/v1/namespaces/sales/documents";
+
+  @ParameterizedTest(name = "{0}")
+  @CsvFileSource(resources = "/released/imports.tsv", delimiter = '\t', numLinesToSkip = 1)
+  void theFileGivesTheSameDocuments(String file, String releases, String documents)
+      throws Exception {
+    createNamespace("sales", "{\"kind\":\"sequence\",\"mode\":\"gapless\",\"template\":\"{seq}\"}");
+    String text = Files.readString(Path.of("src/test/resources/released/files", file));
+
+    JsonNode report = ok(server.post(DOCUMENTS + "/import-file?allow_missing_refs=true", text));
+
+    assertEquals(List.of(), report.required("problems").findValuesAsText("detail"), releases);
+    assertEquals(
+        documents,
+        ok(server.get(DOCUMENTS))
+            .required("documents")
+            .valueStream()
+            .map(ReleasedFilesTest::describe)
+            .collect(Collectors.joining(", ")),
+        releases);
+  }
+
+  private static String describe(JsonNode document) {
+    return document.required("id").asText()
+        + (document.hasNonNull("date") ? " " + document.get("date").asText() : "")
+        + (document.required("state").asText().equals("cancelled") ? " cancelled" : "");
+  }
+}
