@@ -88,7 +88,7 @@ final class LoopbackHosts implements AutoCloseable {
 
   /** Takes the command and the environment from the package's unit. */
   private RealProcess startService(String address) throws IOException {
-    Properties unit = read(DEBIAN.resolve("tidemark.service"));
+    Properties unit = unit();
     List<String> words = new ArrayList<>(List.of(unit.getProperty("ExecStart").split(" ")));
     assertEquals("/usr/lib/tidemark/tidemark", words.removeFirst());
     words.replaceAll(word -> word.startsWith("/") ? file(address, word).toString() : word);
@@ -97,6 +97,11 @@ final class LoopbackHosts implements AutoCloseable {
     read(file(address, unit.getProperty("EnvironmentFile").replaceFirst("^-", "")))
         .forEach((name, value) -> all.put(name.toString(), value.toString()));
     return RealProcess.start(file(address, "/journal"), all, words);
+  }
+
+  /** Returns the settings of the package's systemd unit. */
+  static Properties unit() throws IOException {
+    return read(DEBIAN.resolve("tidemark.service"));
   }
 
   private static Properties read(Path file) throws IOException {

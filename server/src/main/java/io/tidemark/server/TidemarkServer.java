@@ -1,6 +1,7 @@
 package io.tidemark.server;
 
 import io.tidemark.server.command.CommandSetup;
+import java.io.PrintWriter;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
@@ -21,7 +22,11 @@ public final class TidemarkServer {
   public static void main(String[] args) {
     CommandSetup.prepareProcess();
     HangupSignal.install(); // Early, because a container has no launcher that ignores the signal.
-    System.exit(commandLine(ServingMember::start, System.getenv(), args).execute(args));
+    StandardOutput.limitWaits();
+    System.exit(
+        commandLine(ServingMember::start, System.getenv(), args)
+            .setErr(new PrintWriter(new TimedWriter(System.err), true))
+            .execute(args));
   }
 
   /** Returns a command line with only the command that the first argument names, or with both. */
