@@ -10,6 +10,7 @@ import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
 import org.apache.ratis.proto.grpc.RaftServerProtocolServiceGrpc;
 import org.apache.ratis.thirdparty.io.grpc.ForwardingServerCallListener.SimpleForwardingServerCallListener;
 import org.apache.ratis.thirdparty.io.grpc.Metadata;
+import org.apache.ratis.thirdparty.io.grpc.MethodDescriptor;
 import org.apache.ratis.thirdparty.io.grpc.ServerCall;
 import org.apache.ratis.thirdparty.io.grpc.ServerCallHandler;
 import org.apache.ratis.thirdparty.io.grpc.ServerInterceptor;
@@ -43,14 +44,18 @@ final class CallerCheck implements ServerInterceptor {
     if (service == null || !OPEN.contains(service)) {
       return deny(call, "%s is not open to the network; use HTTP".formatted(service));
     }
-    String method = call.getMethodDescriptor().getFullMethodName();
-    if (PeerTransport.isFromIssuer(call.getAttributes()) && !OPEN_TO_ISSUERS.contains(method)) {
-      return deny(call, "an issuer's certificate does not allow " + method);
+    MethodDescriptor<Q, A> method = call.getMethodDescriptor();
+    if (PeerTransport.isFromIssuer(call.getAttributes()) && !isOpenToIssuers(method)) {
+      return deny(call, "an issuer's certificate does not allow " + method.getFullMethodName());
     }
     Optional<NodeName> caller = PeerTransport.callerOf(call.getAttributes());
     return caller.isEmpty()
         ? next.startCall(call, headers)
         : new Named<>(call, next.startCall(call, headers), caller.get());
+  }
+
+  static boolean isOpenToIssuers(MethodDescriptor<?, ?> method) {
+    return OPEN_TO_ISSUERS.contains(method.getFullMethodName());
   }
 
   private static <Q> ServerCall.Listener<Q> deny(ServerCall<Q, ?> call, String why) {

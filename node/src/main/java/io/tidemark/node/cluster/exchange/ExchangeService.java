@@ -1,5 +1,6 @@
 package io.tidemark.node.cluster.exchange;
 
+import io.tidemark.node.cluster.buffer.PeerBuffers;
 import io.tidemark.node.cluster.tls.PeerTransport;
 import io.tidemark.node.support.failure.Causes;
 import java.util.concurrent.TimeUnit;
@@ -9,6 +10,7 @@ import org.apache.ratis.thirdparty.io.grpc.Status;
 import org.apache.ratis.thirdparty.io.grpc.netty.NettyServerBuilder;
 import org.apache.ratis.thirdparty.io.grpc.stub.ServerCalls;
 import org.apache.ratis.thirdparty.io.grpc.stub.StreamObserver;
+import org.apache.ratis.thirdparty.io.netty.util.internal.PlatformDependent;
 
 /** The peer exchange as a gRPC service, for both {@link ExchangeServer} and Ratis' server. */
 public final class ExchangeService {
@@ -33,10 +35,13 @@ public final class ExchangeService {
       PeerExchange exchange,
       PeerTransport transport,
       PeerIdentity identity) {
-    return transport
-        .configureServer(builder)
+    return builder
+        .protocolNegotiator(
+            new PeerBuffers(transport.serverNegotiator(), PlatformDependent.maxDirectMemory()))
+        .addTransportFilter(PeerBuffers.HANDSHAKES)
         .executor(PeerThreads.SHARED)
         .intercept(new MessageChecksums())
+        .intercept(new MemberConnections())
         .intercept(new AddresseeCheck(identity, transport))
         .intercept(new CallerCheck()) // The last interceptor runs first.
         .permitKeepAliveTime(KEEP_ALIVE_PERMITTED_MILLIS_MIN, TimeUnit.MILLISECONDS)

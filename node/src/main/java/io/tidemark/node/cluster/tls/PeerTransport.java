@@ -21,8 +21,9 @@ import org.apache.ratis.grpc.GrpcTlsConfig;
 import org.apache.ratis.thirdparty.io.grpc.Attributes;
 import org.apache.ratis.thirdparty.io.grpc.Grpc;
 import org.apache.ratis.thirdparty.io.grpc.netty.GrpcSslContexts;
+import org.apache.ratis.thirdparty.io.grpc.netty.InternalProtocolNegotiator.ProtocolNegotiator;
+import org.apache.ratis.thirdparty.io.grpc.netty.InternalProtocolNegotiators;
 import org.apache.ratis.thirdparty.io.grpc.netty.NettyChannelBuilder;
-import org.apache.ratis.thirdparty.io.grpc.netty.NettyServerBuilder;
 import org.apache.ratis.thirdparty.io.netty.handler.ssl.ClientAuth;
 import org.apache.ratis.thirdparty.io.netty.handler.ssl.SslContext;
 import org.apache.ratis.thirdparty.io.netty.handler.ssl.SslContextBuilder;
@@ -127,13 +128,11 @@ public final class PeerTransport {
     return mode;
   }
 
-  /** Configures a server for this node's TLS mode. */
-  public NettyServerBuilder configureServer(NettyServerBuilder server) {
-    if (secure == null) {
-      return server;
-    }
-    return server.protocolNegotiator(
-        new TlsDetectingNegotiator(secure.serverContext(), mode.acceptsPlaintext(), secure.log()));
+  /** Returns how a server accepts connections in this node's TLS mode. */
+  public ProtocolNegotiator serverNegotiator() {
+    return secure == null
+        ? InternalProtocolNegotiators.serverPlaintext()
+        : new TlsDetectingNegotiator(secure.serverContext(), mode.acceptsPlaintext(), secure.log());
   }
 
   /** Configures an outgoing channel for this node's TLS mode. */
@@ -145,7 +144,7 @@ public final class PeerTransport {
 
   /**
    * Configures Ratis' outgoing connections for this node's TLS mode. Ratis applies the same
-   * settings to its server, where {@link #configureServer} then replaces them.
+   * settings to its server, where {@link #serverNegotiator} then replaces them.
    */
   public void configureClient(Parameters raft) {
     if (secure != null && mode.connectsWithTls()) {
