@@ -1,11 +1,18 @@
 package io.tidemark.server;
 
+import com.sun.management.HotSpotDiagnosticMXBean;
+import com.sun.management.VMOption;
 import io.tidemark.http.file.ContainerMemory;
+import java.lang.management.ManagementFactory;
 import java.util.Optional;
 import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BiConsumer;
+import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * Returns unused heap to the kernel when the container is filling up, such as for a command that
@@ -19,6 +26,9 @@ final class HeapRelease {
 
   /** A collection pauses the node, so the heap must have grown by this since the last one. */
   private static final long GROWTH_BYTES_MIN = 32 << 20;
+
+  private static final String FREE_PERCENT_MIN_OPTION = "MinHeapFreeRatio";
+  private static final String FREE_PERCENT_MAX_OPTION = "MaxHeapFreeRatio";
 
   private final Supplier<Optional<ContainerMemory.Usage>> container;
   private final LongSupplier heapBytes;
@@ -39,11 +49,31 @@ final class HeapRelease {
     if (memory.usage().isPresent()) {
       HeapRelease release =
           new HeapRelease(memory::usage, Runtime.getRuntime()::totalMemory, System::gc);
-      var _ =
+      ScheduledExecutorService timer =
           Executors.newSingleThreadScheduledExecutor(
-                  Thread.ofPlatform().daemon().name("tidemark-memory").factory())
-              .scheduleWithFixedDelay(
-                  release::poll, POLL_MILLIS, POLL_MILLIS, TimeUnit.MILLISECONDS);
+              Thread.ofPlatform().daemon().name("tidemark-memory").factory());
+      timer.execute(
+          () -> {
+            HotSpotDiagnosticMXBean jvm =
+                ManagementFactory.getPlatformMXBean(HotSpotDiagnosticMXBean.class);
+            keepLittleHeapFree(name -> jvm.getVMOption(name).getOrigin(), jvm::setVMOption);
+          });
+      var _ =
+          timer.scheduleWithFixedDelay(
+              release::poll, POLL_MILLIS, POLL_MILLIS, TimeUnit.MILLISECONDS);
+    }
+  }
+
+  /**
+   * Makes a collection return more heap, unless the operator has set one of the two ratios. As JVM
+   * options, ours could contradict that one, and the JVM would not start.
+   */
+  static void keepLittleHeapFree(
+      Function<String, VMOption.Origin> origin, BiConsumer<String, String> set) {
+    if (Stream.of(FREE_PERCENT_MIN_OPTION, FREE_PERCENT_MAX_OPTION)
+        .allMatch(name -> origin.apply(name) == VMOption.Origin.DEFAULT)) {
+      set.accept(FREE_PERCENT_MIN_OPTION, "20");
+      set.accept(FREE_PERCENT_MAX_OPTION, "40");
     }
   }
 

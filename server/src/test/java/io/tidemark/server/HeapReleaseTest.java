@@ -2,7 +2,10 @@ package io.tidemark.server;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import com.sun.management.VMOption.Origin;
 import io.tidemark.http.file.ContainerMemory.Usage;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
@@ -35,5 +38,20 @@ final class HeapReleaseTest {
     assertEquals(1, collectionsAfter(700, 300));
     assertEquals(1, collectionsAfter(740, 310));
     assertEquals(2, collectionsAfter(740, 340));
+  }
+
+  @Test
+  void theFreeRatiosAreLoweredUnlessTheOperatorHasSetOne() {
+    assertEquals(
+        Map.of("MinHeapFreeRatio", "20", "MaxHeapFreeRatio", "40"), changesIfSet("MaxHeapSize"));
+    assertEquals(Map.of(), changesIfSet("MinHeapFreeRatio"));
+    assertEquals(Map.of(), changesIfSet("MaxHeapFreeRatio"));
+  }
+
+  private static Map<String, String> changesIfSet(String option) {
+    Map<String, String> changes = new HashMap<>();
+    HeapRelease.keepLittleHeapFree(
+        name -> name.equals(option) ? Origin.VM_CREATION : Origin.DEFAULT, changes::put);
+    return changes;
   }
 }
