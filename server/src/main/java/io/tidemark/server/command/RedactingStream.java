@@ -12,6 +12,7 @@ public final class RedactingStream extends OutputStream {
 
   private final OutputStream out;
   private final ByteArrayOutputStream line = new ByteArrayOutputStream();
+  private volatile boolean hasUnfinishedLine;
 
   private RedactingStream(OutputStream out) {
     this.out = out;
@@ -19,8 +20,17 @@ public final class RedactingStream extends OutputStream {
 
   /** Wraps a stream such as standard error, which gets usage errors, stack traces and the log. */
   public static PrintStream around(PrintStream stream) {
+    RedactingStream redacting = new RedactingStream(stream);
     // Without automatic flushing, which could cut a credential in two.
-    return new PrintStream(new RedactingStream(stream), false, stream.charset());
+    return new PrintStream(redacting, false, stream.charset()) {
+      /** Loading LMDB flushes, and must not wait for the lock of a write to a stalled reader. */
+      @Override
+      public void flush() {
+        if (redacting.hasUnfinishedLine) {
+          super.flush();
+        }
+      }
+    };
   }
 
   @Override
@@ -40,6 +50,7 @@ public final class RedactingStream extends OutputStream {
       flush();
     }
     line.write(bytes, whole, end - whole);
+    hasUnfinishedLine = line.size() > 0;
   }
 
   /** Credentials are ASCII, and ISO 8859-1 leaves all other bytes as they are. */
@@ -47,6 +58,7 @@ public final class RedactingStream extends OutputStream {
   public void flush() throws IOException {
     String text = line.toString(StandardCharsets.ISO_8859_1);
     line.reset();
+    hasUnfinishedLine = false;
     out.write(Redaction.apply(text).getBytes(StandardCharsets.ISO_8859_1));
     out.flush();
   }
