@@ -1,6 +1,6 @@
 import type { Page } from '@playwright/test';
-import type { CallerIdentity, Tenant } from '#api';
-import { api, send, unique } from './support/cluster';
+import type { CallerIdentity, KeyPage, Tenant } from '#api';
+import { api, newKey, rootKey, send, unique } from './support/cluster';
 import {
   answer,
   button,
@@ -15,6 +15,7 @@ import {
   rows,
   settled,
   test,
+  visit,
 } from './support/console';
 
 async function takeSecret(page: Page) {
@@ -101,4 +102,27 @@ test('root enters a tenant, stays in it from page to page, and leaves it', async
   await link(page, 'Leave tenant').click();
   await expect(heading(page)).toHaveText('Overview');
   await expect(page.getByRole('banner')).toContainText('Tenant default');
+});
+
+test('the last root key, cluster-wide roles in another tenant and deleting a tenant with keys are not offered', async ({
+  page,
+}) => {
+  // Other tests create root keys too.
+  const { keys } = await api<KeyPage>('GET /v1/keys?search=root');
+  const root = keys.filter(({ id }) => rootKey.includes(id));
+  await page.route('/v1/keys?limit=50', (route) => route.fulfill({ json: { keys: root } }), { times: 1 });
+  await open(page, '/keys');
+  await expect(rows(page, 'API keys').getByRole('button')).toHaveText(['Rotate']);
+
+  const tenant = unique('keyed');
+  await api(`PUT /v1/tenants/${tenant}`, {});
+  await newKey('reader', { tenant });
+  await visit(page, `/keys?tenant=${tenant}`);
+  await button(page, 'New key').click();
+  await expect(field(dialog(page), 'Role').getByRole('option')).toHaveText([/Issuer/, /Reader/, /Auditor/, /Admin/]);
+
+  await visit(page, `/tenants/${tenant}`);
+  await button(page, `Delete ${tenant}`).click();
+  await expect(dialog(page)).toContainText('Revoke its 1 key');
+  await expect(dialog(page).getByRole('button')).toHaveText(['Close']);
 });

@@ -32,7 +32,7 @@ const PAGES = {
   'new-namespace': '/new-namespace',
   editor: '/namespaces/invoices/edit',
   registers: '/documents?search=ce',
-  documents: '/documents/invoices?state=cancelled',
+  documents: '/documents/invoices?state=cancelled&gaps=shown',
   continue: '/documents/invoices/continue',
   close: '/documents/invoices/close',
   transactions: '/transactions',

@@ -4,6 +4,7 @@ import {
   answer,
   button,
   card,
+  choose,
   dialog,
   downloadWith,
   expect,
@@ -12,8 +13,10 @@ import {
   link,
   menu,
   open,
+  PHONE,
   rows,
   screenshot,
+  showGaps,
   test,
 } from './support/console';
 
@@ -36,7 +39,7 @@ test('the register opens at the current period, and pages through another, newes
   await field(page, 'Period').selectOption(String(year - 1));
   await expect(documents.first()).toContainText(`INV-${year - 1}-000140`);
   await expect(documents).toHaveCount(50);
-  await link(page, 'Next').click();
+  await link(page, 'Next').last().click();
   await expect(documents.first()).toContainText(`INV-${year - 1}-000088`);
   await field(page, 'Sort').selectOption('oldest');
   await expect(documents.first()).toContainText(`INV-${year - 1}-000001`);
@@ -55,6 +58,7 @@ test('dates of another year select its documents and gaps, and name the files', 
   await button(page, 'Apply').click();
   await expect(field(page, 'Period')).toHaveValue('all');
   await expect(rows(page, 'Documents').first()).toContainText(`${year}-06-1`);
+  await showGaps(page);
   await expect(rows(page, 'Gaps')).toHaveText([new RegExp(`INV-${year}-000057`)]);
   await screenshot(page, 'documents-by-date');
 
@@ -80,10 +84,10 @@ test('the totals cover all series, and each has its own documents and number lin
 test('each gap is listed with its reason, the unexplained ones first', async ({ page }) => {
   const year = await invoiceYear();
   await open(page, '/documents/invoices');
+  await showGaps(page);
   await expect(rows(page, 'Gaps').first()).toContainText('Unexplained');
   await expect(rows(page, 'Gaps', `INV-${year}-000031`)).toContainText('A test order, never sent');
   await expect(rows(page, 'Gaps', `INV-${year}-000113 to INV-${year}-000114`)).toContainText('Unexplained');
-  await page.getByRole('button', { name: /^Show all \d+ gaps/ }).click();
   await expect(rows(page, 'Gaps', 'order-9020')).toContainText('Card declined');
   await expect(card(page, 'Totals and gaps')).toContainText('3 cancelled');
 });
@@ -99,6 +103,7 @@ test('the report turns green only when every missing number has a reason', async
   await expect(report).toContainText('3 numbers are missing without a reason');
   await expect(rows(page, 'Documents').first()).toContainText('unknown');
 
+  await showGaps(page);
   await button(page, `Explain ${name}-0002 to ${name}-0004`).click();
   await answer(page, 'Save reason', { Reason: 'Test prints', 'Last number': `${name}-0003` });
   await expect(report).toContainText('1 number is missing without a reason');
@@ -122,7 +127,7 @@ test('documents without a ref are cancelled by their number', async ({ page }) =
   await answer(page, 'Cancel document', { Reason: 'Wrong address' });
   await expect(found).toContainText('Wrong address');
   await page.goBack();
-  await button(page, `Cancel ${name}-0002`).click();
+  await choose(page, 'Cancel', `${name}-0002`);
   await answer(page, 'Cancel document', { Reason: 'Wrong amount' });
   await expect(rows(page, 'Documents', 'Cancelled')).toContainText(['Wrong amount', 'Wrong address']);
 });
@@ -142,7 +147,7 @@ test('a credit note is issued once, even if its response is lost', async ({ page
   const invoice = await issue(invoices, 'sale');
   const note = `${invoices}/CN/01`;
   await open(page, `/documents/${invoices}`);
-  await button(page, `Credit note for ${invoice}`).click();
+  await choose(page, 'Credit note for', invoice);
   await field(page, 'Take the number from').selectOption(notes);
   await screenshot(page, 'credit-note');
   await page.route(
@@ -173,13 +178,14 @@ test('cancelling asks for a reason, and draws the gap where the number is', asyn
   const name = await newSequence('cancelled');
   for (const ref of ['a', 'b', 'c', 'd']) await issue(name, ref);
   await open(page, `/documents/${name}`);
-  await button(page, `Cancel ${name}-0003`).click();
+  await choose(page, 'Cancel', `${name}-0003`);
   await answer(page, 'Cancel document');
   await expect(field(dialog(page), 'Reason')).toBeFocused();
   await answer(page, 'Cancel document', { Reason: 'Sent twice' });
 
   await expect(rows(page, 'Documents')).toContainText(['Issued', 'Cancelled', 'Issued', 'Issued']);
-  await expect(button(page, `Cancel ${name}-0003`)).toHaveCount(0);
+  await expect(button(page, `Actions for ${name}-0003`)).toHaveCount(0);
+  await showGaps(page);
   await expect(rows(page, 'Gaps')).toContainText(['Sent twice']);
   const mark = page.getByRole('img', { name: '3 of 4 numbers' }).locator('rect', { hasText: 'Sent twice' });
   await expect(mark).toHaveAttribute('x', '50%');
@@ -203,4 +209,40 @@ test('the CSV files have all pages of what the filters select', async ({ page })
   const gaps = await download(page, 'gaps');
   expect(gaps.name).toBe(`invoices-gaps-${year}.csv`);
   expect(gaps.text).toContain(`INV-${year}-000113,INV-${year}-000114,2,`);
+});
+
+test('the first document is on the first screen, also on a phone, and the next page comes before the rows', async ({
+  page,
+}) => {
+  const year = (await invoiceYear()) - 1;
+  await open(page, '/documents/invoices');
+  await expect(page.getByRole('main')).toContainText('Outside this selection');
+  await expect(rows(page, 'Gaps')).toHaveCount(0);
+  const first = rows(page, 'Documents').first();
+  await expect(first).toBeInViewport({ ratio: 1 });
+  await expect(link(page, 'Next').first()).toBeInViewport();
+
+  await page.setViewportSize(PHONE);
+  await expect(first).toBeInViewport();
+  await screenshot(page, 'register-phone', { fullPage: false });
+  await button(page, 'Show filters').click();
+  await field(page, 'Period').selectOption(String(year));
+  await expect(first).toContainText(`INV-${year}-000140`);
+  await expect(field(page, 'Period')).toBeVisible();
+});
+
+test("a row's actions are in one menu, which works with the keyboard", async ({ page }) => {
+  const name = await newSequence('menu');
+  const id = await issue(name, 'a');
+  await open(page, `/documents/${name}`);
+  const buttons = rows(page, 'Documents').getByRole('button');
+  await expect(buttons).toHaveCount(1);
+  await buttons.press('Enter');
+  await expect(buttons).toHaveText(['', 'Credit note', 'Cancel']);
+  await expect(button(page, `Cancel ${id}`)).toBeInViewport({ ratio: 1 });
+  for (const key of ['Tab', 'Tab', 'Enter']) await page.keyboard.press(key);
+  await expect(dialog(page)).toContainText(`Cancel document ${id}?`);
+  await page.keyboard.press('Escape');
+  await expect(button(page, `Actions for ${id}`)).toBeFocused();
+  await expect(buttons).toHaveCount(1);
 });

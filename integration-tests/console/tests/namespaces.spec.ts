@@ -171,3 +171,38 @@ test('deleting asks first', async ({ page }) => {
   await page.goBack();
   await expect(page.getByRole('alert')).toContainText(name);
 });
+
+test("the form asks about another system's numbers instead of warning about a hidden field", async ({ page }) => {
+  const name = unique('moved');
+  await open(page, '/new-namespace');
+  await field(page, 'Name').fill(name);
+  // With daily periods, a past one is open on any date.
+  await field(page, 'Restart counting').selectOption('daily');
+  await field(page, 'Template').fill(`${name}/{date:yyyyMMdd}/{seq:3}`);
+  const preview = card(page, 'Preview');
+  await expect(preview.getByRole('listitem').first()).toContainText(name);
+  await expect(preview.locator('.notice')).toHaveCount(0);
+
+  await field(page, 'Has another system issued these numbers?').selectOption('yes');
+  await button(page, 'Create namespace').click();
+  await expect(field(page, 'Last number of the previous system')).toBeVisible();
+
+  await link(page, 'Namespace').click();
+  await expect(preview.locator('.notice')).toHaveText([/Has another system issued these numbers\?/]);
+  await expect(link(preview, 'Continue after its last number')).toBeVisible();
+});
+
+test('an opaque sequence is not offered to continue other numbers', async ({ page }) => {
+  const name = unique('opaque');
+  await open(page, '/new-namespace');
+  await page.getByText('Something else').click();
+  await field(page, 'Name').fill(name);
+  const question = field(page, 'Has another system issued these numbers?');
+  await question.selectOption('yes');
+  await field(page, 'Template').fill(`${name}-{opaque:8}`);
+  await expect(question).toHaveCount(0);
+  await button(page, 'Create namespace').click();
+  await link(page.getByRole('main'), 'Documents').click();
+  await expect(link(page, 'Close the books')).toBeVisible();
+  await expect(link(page, 'Continue numbering')).toHaveCount(0);
+});

@@ -6,6 +6,7 @@ import {
   answer,
   button,
   card,
+  choose,
   dialog,
   expect,
   fact,
@@ -14,6 +15,7 @@ import {
   open,
   rows,
   search,
+  showGaps,
   test,
   upload,
   visit,
@@ -40,8 +42,9 @@ for (const [kind, text] of Object.entries(REFS)) {
     await open(page, `/documents/${name}`);
     await expect(rows(page, 'Documents').locator('bdi').nth(1)).toHaveText(ref);
 
-    await button(page, `Cancel ${id}`).click();
+    await choose(page, 'Cancel', id);
     await answer(page, 'Cancel document', { Reason: text });
+    await showGaps(page);
     await expect(rows(page, 'Gaps').locator('bdi').nth(1)).toHaveText(text);
     await expectNoMarkup(page);
 
@@ -57,7 +60,7 @@ test('a ref that browsers remove from a path can be cancelled too', async ({ pag
   const name = await newSequence('dots');
   const id = await issue(name, '..');
   await open(page, `/documents/${name}`);
-  await button(page, `Cancel ${id}`).click();
+  await choose(page, 'Cancel', id);
   await answer(page, 'Cancel document', { Reason: 'Dots' });
   await expect(rows(page, 'Documents')).toContainText(['Cancelled']);
 });

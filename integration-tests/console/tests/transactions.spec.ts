@@ -1,6 +1,20 @@
 import type { CompensationPage } from '#api';
 import { api, newSequence, openTransaction } from './support/cluster';
-import { answer, button, card, dialog, expect, fact, field, link, open, rows, test, visit } from './support/console';
+import {
+  answer,
+  button,
+  card,
+  choose,
+  dialog,
+  expect,
+  fact,
+  field,
+  link,
+  open,
+  rows,
+  test,
+  visit,
+} from './support/console';
 
 test('the list shows open transactions, and others by state', async ({ page }) => {
   await open(page, '/transactions');
@@ -41,7 +55,7 @@ test('a committed transaction can be cancelled from its document, which calls no
   await expect(dialog(page)).toContainText('No compensation is called');
 
   await visit(page, `/documents/${namespace}`);
-  await button(page, `Cancel ${namespace}-0001`).click();
+  await choose(page, 'Cancel', `${namespace}-0001`);
   await expect(dialog(page)).toContainText('No compensation is called');
   await answer(page, 'Cancel document', { Reason: 'Refunded' });
   await link(rows(page, 'Documents', 'Cancelled'), id).click();
@@ -60,6 +74,9 @@ test('a dead letter can be retried and dismissed', async ({ page }) => {
   await link(page, 'Compensations').click();
   await expect(page.getByRole('main')).toContainText('No dead letters');
   await expect(rows(page, 'Pending compensations', id)).toContainText(['Failing']);
+  // The API refuses to retry a step that waits for a later one.
+  const waiting = rows(page, 'Pending compensations', id).filter({ hasText: 'Waiting' });
+  await expect(waiting.getByRole('button')).toHaveText(['Dismiss']);
 
   // A compensation dies only after a day of failures, so the list presents this failing one as dead.
   const letter = { ...(await steps())[1], state: 'dead', next_attempt_at: null };

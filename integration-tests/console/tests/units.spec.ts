@@ -2,9 +2,10 @@
 
 import { readFileSync } from 'node:fs';
 import { expect, test } from '@playwright/test';
-import type { Namespace, ReconciliationReport, Traffic } from '#api';
+import type { Cluster, Finding, Member, Namespace, ReconciliationReport, Traffic } from '#api';
 import type * as Csv from '../../../http-api/src/main/resources/console/core/csv.js';
 import type * as Rates from '../../../http-api/src/main/resources/console/core/rates.js';
+import type * as Verdict from '../../../http-api/src/main/resources/console/core/verdict.js';
 import type * as ComparisonRows from '../../../http-api/src/main/resources/console/pages/register/comparison-rows.js';
 import type * as FileWords from '../../../http-api/src/main/resources/console/pages/register/file-words.js';
 import type * as RuleFields from '../../../http-api/src/main/resources/console/pages/rule-fields.js';
@@ -16,6 +17,7 @@ function load(module: string) {
 }
 
 const { sampleBetween }: typeof Rates = await load('core/rates.js');
+const { verdictOf }: typeof Verdict = await load('core/verdict.js');
 const { spreadsheetCsv }: typeof Csv = await load('core/csv.js');
 const { comparisonRows }: typeof ComparisonRows = await load('pages/register/comparison-rows.js');
 const { withoutFlags }: typeof FileWords = await load('pages/register/file-words.js');
@@ -137,4 +139,33 @@ test('the file of a truncated comparison says so', () => {
     'Incomplete: “Only in the register” has only the first 1 of 1200 documents',
     'Only in the register',
   ]);
+});
+
+test('the verdict says whether the cluster serves, and how many failures it survives', () => {
+  const [leader, up, down, drained] = [{ raft_role: 'leader', term: 2 }, {}, { state: 'down' }, { draining: true }];
+  function verdict(states: object[], ...found: [severity: string, check: string][]) {
+    const members = states.map((state, n) => ({ name: `n${n + 1}`, role: 'voter', state: 'up', ...state }) as Member);
+    const { tone, title, detail } = verdictOf(
+      { members, issuers: [], self: 'n1' } as unknown as Cluster,
+      found.map(([severity, check]) => ({ severity, check }) as Finding),
+    );
+    return `${tone}: ${title}. ${detail}`;
+  }
+
+  expect(verdict([leader])).toBe('good: The cluster is serving. n1 is its only member.');
+  expect(verdict([leader, up, up], ['warning', 'access'])).toMatch(/^good: .*if one node fails/);
+  expect(verdict([leader, up, up, up, up])).toMatch(/^good: .*if 2 nodes fail/);
+  expect(verdict([leader, down, up])).toMatch(/^warning: .*serving without n2\..*One more failure/);
+  expect(verdict([leader, drained, drained])).toMatch(/without n2 and n3\. 1 of 3 nodes is ready.*One more failure/);
+  expect(verdict([{ raft_role: 'leader', term: 1 }, leader, up])).toContain('n2 leads');
+
+  expect(verdict([leader, down, down])).toMatch(/^bad: .*no quorum/);
+  expect(verdict([leader, down, down, { role: 'listener' }])).toMatch(/^bad: .*no quorum.*1 of 3 voters/);
+  expect(verdict([up, { ...leader, ...down }, up])).toMatch(/^bad: .*no leader/);
+  expect(verdict([{ ...leader, ready: false }, drained, { trouble: 'stalled' }])).toMatch(/^bad: .*not serving/);
+
+  expect(verdict([leader, up, up], ['critical', 'progress'])).toMatch(/^bad: .*may fail requests/);
+  expect(verdict([leader, up, up], ['warning', 'requests'])).toMatch(/^warning: .*failing some requests/);
+  expect(verdict([leader, up, drained], ['warning', 'requests'])).toContain('serving without n3');
+  expect(verdict([leader, up, up], ['critical', 'disk'])).toMatch(/^warning: .*serving, but needs attention/);
 });

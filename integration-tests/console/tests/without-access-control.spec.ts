@@ -1,15 +1,31 @@
 // A new cluster doesn't require keys, so this is how most people first see the console.
 
-import { api, unique } from './support/cluster';
-import { button, expect, field, heading, link, menu, rows, settled, test } from './support/console';
+import { api, newKey, unique } from './support/cluster';
+import {
+  answer,
+  button,
+  dialog,
+  expect,
+  field,
+  findings,
+  heading,
+  link,
+  menu,
+  rows,
+  screenshot,
+  settled,
+  signIn,
+  test,
+  visit,
+} from './support/console';
 
 test.beforeEach(() => api('PUT /v1/access', { mode: 'off' }));
 test.afterEach(() => api('PUT /v1/access', { mode: 'enforce' }));
 
 test('without access control every page opens without a key, until keys are required', async ({ page }) => {
   await page.goto('/console');
-  await expect(page.getByRole('banner')).toContainText('No key needed');
-  await expect(page.getByRole('region', { name: 'Health' })).toContainText(/access control/i);
+  await expect(page.getByRole('banner')).toContainText('Not signed in');
+  await expect(findings(page)).toContainText(/access control/i);
 
   await expect(menu(page).getByRole('link')).toHaveCount(7);
   for (const section of await menu(page).getByRole('link').all()) {
@@ -35,4 +51,39 @@ test('without access control every page opens without a key, until keys are requ
   await api('PUT /v1/access', { mode: 'enforce' });
   await expect(heading(page)).toHaveText('Sign in to Tidemark');
   await expect(button(page, 'Continue without a key')).toHaveCount(0);
+});
+
+test('changes that need a key in every mode ask for one instead of failing', async ({ page }) => {
+  const changes = page.getByRole('main').getByRole('button', { name: /^(New|Rotate|Revoke|Quotas|Suspend|Delete)/ });
+  await page.goto('/console/tenants');
+  await expect(rows(page, 'Tenants', 'outlet')).toHaveCount(1);
+  await expect(button(page, 'Sign in to change tenants')).toBeVisible();
+  await expect(changes).toHaveCount(0);
+
+  await link(page, 'API keys').click();
+  await expect(rows(page, 'API keys')).not.toHaveCount(0);
+  await expect(page.getByRole('main')).toContainText('tidemark access report');
+  await expect(changes).toHaveCount(0);
+  await screenshot(page, 'keys-without-a-key');
+
+  await button(page, 'Sign in to change keys').click();
+  await signIn(page, (await newKey('admin')).secret);
+  await button(page, 'New key').click();
+  await expect(field(dialog(page), 'Role').getByRole('option')).toHaveCount(4);
+  await answer(page, 'Create key', { Description: unique('app') });
+  await expect(dialog(page)).toContainText('Copy the key now');
+  await visit(page, '/tenants');
+  await expect(rows(page, 'Tenants', 'outlet')).toHaveCount(1);
+  await expect(changes).toHaveCount(0);
+});
+
+test("a reader's key is offered no change of keys, although the node reports every permission", async ({ page }) => {
+  const { id, secret } = await newKey('reader');
+  await page.goto(`/console/keys?search=${id}`);
+  await button(page, 'Sign in').click();
+  const lookup = page.waitForResponse(`/v1/keys/${id}`);
+  await signIn(page, secret);
+  await (await lookup).finished();
+  await expect(rows(page, 'API keys')).toHaveText([/You/]);
+  await expect(page.getByRole('main').getByRole('button')).toHaveText(['Show curl']);
 });

@@ -13,6 +13,7 @@ import {
   open,
   rows,
   screenshot,
+  search,
   test,
   upload,
   visit,
@@ -75,9 +76,14 @@ test('closing shows what is unfinished first, and can be undone', async ({ page 
   await expect(card(page, 'The books are closed through 2024-12-31')).toBeVisible();
 
   await visit(page, `/documents/${name}?period=2024`);
+  await button(page, `Actions for ${invoice}`).click();
   await expect(button(page, `Credit note for ${invoice}`)).toBeVisible();
   await expect(button(page, `Cancel ${invoice}`)).toHaveCount(0);
   await screenshot(page, 'closed-register');
+  await search(page, invoice);
+  await expect(button(page, `Credit note for ${invoice}`)).toBeVisible();
+  await expect(button(page, `Cancel ${invoice}`)).toHaveCount(0);
+  await page.goBack();
 
   await link(page, 'Close the books').click();
   await button(page, 'Reopen…').click();

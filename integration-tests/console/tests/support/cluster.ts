@@ -18,7 +18,7 @@ export const origin = nodes[0].url;
 export const rootKey = output.match(/^Root key: +(\S+)/m)?.[1] ?? '';
 
 /** The sample shop's receiver of compensations. It accepts all, except those to /courier. */
-export const webhooks = 'http://127.0.0.1:18093/undo';
+export const webhooks = `http://127.0.0.1:${Number(new URL(origin).port) + nodes.length}/undo`;
 
 const ATTEMPTS_MAX = 20;
 

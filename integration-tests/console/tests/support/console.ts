@@ -87,8 +87,25 @@ export const heading = (page: Page) => page.getByRole('heading', { level: 1 });
 export const menu = (page: Page) => page.getByRole('navigation', { name: 'Main' });
 export const dialog = (page: Page) => page.getByRole('dialog');
 
+export const status = (page: Page) => page.getByRole('region', { name: 'Status' });
+export const findings = (page: Page) => page.getByRole('region', { name: 'Findings' });
+export const health = (page: Page) => page.getByRole('status', { name: 'Health' });
+
+export const PHONE = { width: 390, height: 844 };
+
+/** Chooses an action, such as "Cancel", from the menu of a document's row. */
+export async function choose(page: Page, action: string, id: string) {
+  await button(page, `Actions for ${id}`).click();
+  await button(page, `${action} ${id}`).click();
+}
+
+/** Opens a register's list of gaps. */
+export async function showGaps(page: Page) {
+  await page.getByRole('button', { name: /^Show \d+ gaps?$/ }).click();
+}
+
 export function card(page: Page, title: string | RegExp) {
-  return page.locator('section').filter({ has: page.getByRole('heading', { level: 2, name: title }) });
+  return page.locator('section.card').filter({ has: page.getByRole('heading', { level: 2, name: title }) });
 }
 
 /** Returns the value of a name in a list of facts. */

@@ -2,12 +2,13 @@
 
 import { render } from 'lit-html';
 import { ApiError, credential } from './core/api.js';
+import { forgetHealth, watchHealth } from './core/health.js';
 import { currentPage, href, navigate, onNavigation } from './core/router.js';
 import { identify, session } from './core/session.js';
 import { View } from './core/view.js';
 import { signInScreen, waitingScreen } from './pages/sign-in.js';
 import { homePage, openPage } from './routes.js';
-import { applyTheme, focusHeading, focusSearchOnSlash, shell } from './shell.js';
+import { applyTheme, focusHeading, focusSearchOnSlash, revealCurrentSection, shell } from './shell.js';
 
 const RETRY_MILLIS = 2000;
 
@@ -50,13 +51,15 @@ function showPage() {
     return;
   }
   closePage();
+  watchHealth(() => view?.redraw());
   const opened = new View(() => {
-    if (view === opened) draw(shell(page, opened, { signIn: () => showSignIn(), signOut }));
+    if (view === opened) draw(shell(page, opened, signOut));
   });
   const page = openPage(currentPage(), opened);
   view = opened;
   document.title = `${page.title} · Tidemark`;
   view.redraw();
+  revealCurrentSection();
   if (shownPath !== '' && shownPath !== location.pathname) focusHeading();
   shownPath = location.pathname;
 }
@@ -71,6 +74,7 @@ function closePage() {
 function showSignIn(reason) {
   const optional = session.caller !== null && !credential.get() && !reason;
   closePage();
+  forgetHealth();
   credential.clear();
   session.caller = null;
   document.title = 'Sign in · Tidemark';
@@ -87,6 +91,7 @@ applyTheme();
 onNavigation(showPage);
 addEventListener('keydown', focusSearchOnSlash);
 addEventListener('named', () => view?.redraw());
+addEventListener('sign-in', () => showSignIn());
 addEventListener('unauthenticated', (event) => {
   // The key was revoked or has expired, or access control was turned on.
   if (session.caller) showSignIn(/** @type {CustomEvent<ApiError>} */ (event).detail);

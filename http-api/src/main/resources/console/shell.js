@@ -1,12 +1,13 @@
-// What surrounds every page: the menu, the search box and the account.
+// What surrounds every page: the menu, the search box, the cluster's health and the account.
 
 /** @import { Page, View } from './core/view.js' */
 /** @import { FormValues } from './ui/form.js' */
 import { html, nothing } from 'lit-html';
 import { keyed } from 'lit-html/directives/keyed.js';
 import { credential, curl, selectedTenant } from './core/api.js';
+import { briefHealth } from './core/health.js';
 import { href, navigate } from './core/router.js';
-import { currentTenant, session } from './core/session.js';
+import { askToSignIn, can, currentTenant, session } from './core/session.js';
 import { allowedSections } from './routes.js';
 import { inform, toast } from './ui/dialog.js';
 import { onSubmit } from './ui/form.js';
@@ -20,21 +21,22 @@ const SECRET = /tmk_[a-z0-9]{16}_|eyJ[\w-]+\.eyJ[\w-]+\./;
 /**
  * @param {Page & { section?: string }} page
  * @param {View} view
- * @param {{ signIn: () => void, signOut: () => void }} account
+ * @param {() => void} signOut
  */
-export function shell(page, view, account) {
+export function shell(page, view, signOut) {
   return html`
     <div class="shell">
       <aside class="sidebar">
         <button type="button" class="skip" @click=${focusHeading}>Skip to content</button>
         <a class="brand" href=${href('')}><img src="/console/assets/icon.svg" alt="">Tidemark</a>
+        ${healthIndicator()}
         ${menu(page.section)}
         <div class="secondary">
           <a href="/docs">${icon('book')}<span>API reference</span></a>
           <button type="button" @click=${toggleTheme}>${icon('theme')}<span>Switch theme</span></button>
         </div>
       </aside>
-      <header class="topbar">${searchBox(view)}${caller(account)}</header>
+      <header class="topbar">${searchBox(view)}${caller(signOut)}</header>
       <main>
         <header>
           <h1 tabindex="-1"><bdi>${page.title}</bdi></h1>
@@ -43,6 +45,14 @@ export function shell(page, view, account) {
         ${keyed(location.pathname, page.content())}
       </main>
       <div id="toasts" role="status"></div>
+    </div>`;
+}
+
+function healthIndicator() {
+  const { tone, label } = briefHealth() ?? { tone: 'neutral', label: 'Checking…' };
+  return html`
+    <div class="health ${tone}" role="status" aria-label="Health">
+      ${can('monitor') ? html`<a href=${href('/overview')}>${label}</a>` : label}
     </div>`;
 }
 
@@ -75,11 +85,11 @@ function search({ q = '' }) {
   else navigate(href('/search', { q }));
 }
 
-/** @param {{ signIn: () => void, signOut: () => void }} account */
-function caller({ signIn, signOut }) {
+/** @param {() => void} signOut */
+function caller(signOut) {
   const [name, action, listener] = credential.get()
     ? [prose(session.caller?.name || session.caller?.principal), 'Sign out', signOut]
-    : ['No key needed', 'Sign in', signIn];
+    : ['Not signed in', 'Sign in', askToSignIn];
   return html`
     <div class="account">
       <div><strong>${name}</strong><small>Tenant <bdi>${currentTenant()}</bdi></small></div>
@@ -102,6 +112,12 @@ function commandsButton(view) {
 /** Tells keyboards and screen readers where the new page begins. */
 export function focusHeading() {
   document.querySelector('h1')?.focus();
+}
+
+/** On a phone, the menu scrolls sideways. */
+export function revealCurrentSection() {
+  const link = document.querySelector('.sidebar [aria-current]');
+  if (link instanceof HTMLElement) link.parentElement?.scrollTo({ left: link.offsetLeft - link.offsetWidth });
 }
 
 /** Applies the chosen theme. Without a choice, the system's applies. */

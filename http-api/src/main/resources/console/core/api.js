@@ -17,7 +17,7 @@
 const CREDENTIAL = 'tidemark.credential';
 const TIMEOUT_MILLIS = 15_000;
 const UPLOAD_TIMEOUT_MILLIS = 600_000;
-const CLUSTER_WIDE = /^\/(logs|v1\/(caller|cluster|tenants|usage))/;
+const CLUSTER_WIDE = /^\/(logs|health|v1\/(caller|cluster|tenants|usage))/;
 
 /** A failed request. The status is 0 if there was no response. */
 export class ApiError extends Error {

@@ -31,6 +31,11 @@ export async function signIn(pasted) {
   }
 }
 
+/** Opens the sign-in screen, which returns to the current page. */
+export function askToSignIn() {
+  dispatchEvent(new Event('sign-in'));
+}
+
 export function currentTenant() {
   return selectedTenant() ?? session.caller?.tenant;
 }

@@ -44,7 +44,7 @@ export class View {
    * @template T
    * @param {ApiRequest} request
    * @param {object} [options]
-   * @param {number} [options.every] milliseconds between reloads
+   * @param {number | (() => number)} [options.every] milliseconds between reloads
    * @param {(response: Response) => Promise<T>} [options.read] parses JSON by default
    * @returns {Resource<T>}
    */
@@ -66,7 +66,7 @@ export class View {
           resource.error = ApiError.of(thrown);
         }
         this.redraw();
-        const delay = resource.error?.temporary ? RETRY_MILLIS : every;
+        const delay = resource.error?.temporary ? RETRY_MILLIS : typeof every === 'function' ? every() : every;
         if (delay !== undefined) this.later(delay, resource.reload, signal);
       },
     };

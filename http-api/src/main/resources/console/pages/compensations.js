@@ -67,13 +67,7 @@ function listOf(view, state) {
           columns: [
             ['Transaction', (row) => transactionLink(row.transaction)],
             ['Step', (row) => row.step, 'number'],
-            [
-              'State',
-              (row) =>
-                row.state === 'pending' && (row.last_status || row.reason)
-                  ? badge('failing', 'warning')
-                  : badge(row.state),
-            ],
+            ['State', compensationBadge],
             ['Destination', (row) => html`${code(row.url)}<small>${lastAttempt(row)}</small>`, 'text'],
             ['Changed', (row) => time(row.changed_at)],
             ['Actions', (row) => compensationButtons(row, list.reload), 'buttons'],
@@ -84,8 +78,25 @@ function listOf(view, state) {
     );
 }
 
+/**
+ * The API calls a step pending as soon as its transaction fails, even while later steps must be undone first.
+ * @param {Compensation} compensation
+ */
+function isWaiting({ state, attempts, next_attempt_at: next }) {
+  return state === 'pending' && attempts === 0 && !next;
+}
+
 /** @param {Compensation} compensation */
-export function lastAttempt({ attempts, last_status: status, reason, next_attempt_at: next }) {
+export function compensationBadge(compensation) {
+  const { state, last_status: status, reason } = compensation;
+  if (isWaiting(compensation)) return badge('waiting');
+  return state === 'pending' && (status || reason) ? badge('failing', 'warning') : badge(state);
+}
+
+/** @param {Compensation} compensation */
+export function lastAttempt(compensation) {
+  if (isWaiting(compensation)) return 'Later steps are undone first.';
+  const { attempts, last_status: status, reason, next_attempt_at: next } = compensation;
   const summary = [attempts > 0 && counted(attempts, 'attempt'), status && `status ${status}`, reason];
   return html`<bdi>${summary.filter(Boolean).join(' · ')}</bdi> ${next ? html`<div>Next attempt ${relativeTime(next)}</div>` : nothing}`;
 }
@@ -94,7 +105,7 @@ export function lastAttempt({ attempts, last_status: status, reason, next_attemp
  * @param {Compensation} compensation
  * @param {() => void} reload
  */
-export function compensationButtons({ id, state, url }, reload) {
+export function compensationButtons({ id, state, url, next_attempt_at: next }, reload) {
   if (!can('manage') || (state !== 'dead' && state !== 'pending')) return nothing;
 
   async function retry() {
@@ -121,5 +132,7 @@ export function compensationButtons({ id, state, url }, reload) {
     reload();
   }
 
-  return html`<button type="button" @click=${retry}>Retry</button> <button type="button" @click=${dismiss}>Dismiss</button>`;
+  // Without a next attempt, a pending step is waiting for later ones or is being called.
+  const retryButton = state === 'dead' || next ? html`<button type="button" @click=${retry}>Retry</button>` : nothing;
+  return html`${retryButton} <button type="button" @click=${dismiss}>Dismiss</button>`;
 }

@@ -3,8 +3,8 @@
 /** @import { Key, KeyPage, RevokedKey } from '#api' */
 /** @import { Page, Resource, View } from '../core/view.js' */
 import { html, nothing } from 'lit-html';
-import { path } from '../core/api.js';
-import { can, session } from '../core/session.js';
+import { credential, path } from '../core/api.js';
+import { askToSignIn, can, currentTenant, session } from '../core/session.js';
 import { ask, inform, toast } from '../ui/dialog.js';
 import { filters } from '../ui/form.js';
 import { code, relativeTime, time } from '../ui/format.js';
@@ -46,21 +46,36 @@ export function keysPage(view) {
   const { search, page } = view.query;
   /** @type {Resource<KeyPage>} */
   const list = view.load({ path: '/v1/keys', query: { search, page_token: page, limit: 50 } });
+  const holdsKeys = keysPermission(view);
   /** @param {() => Promise<void>} change */
   const thenReload = (change) => () => change().then(list.reload);
 
   /** @param {Key} key */
   const buttons = (key) => html`
-    <button type="button" aria-label="Rotate ${key.id}" @click=${thenReload(() => rotate(key))}>Rotate</button>
-    <button type="button" aria-label="Revoke ${key.id}" @click=${thenReload(() => revoke(key))}>Revoke</button>`;
+    ${mayRotate(key) ? html`<button type="button" aria-label="Rotate ${key.id}" @click=${thenReload(() => rotate(key))}>Rotate</button>` : nothing}
+    ${isLastRoot(key) ? nothing : html`<button type="button" aria-label="Revoke ${key.id}" @click=${thenReload(() => revoke(key))}>Revoke</button>`}`;
+
+  /**
+   * Access control can't be enforced without a root key that never expires. Only a complete list shows the last one.
+   * @param {Key} key
+   */
+  function isLastRoot(key) {
+    if (session.caller?.access !== 'enforce' || search || page || list.value?.next_page_token) return false;
+    const roots = list.value?.keys.filter(
+      (each) => !each.expires_at && each.grants.some(({ role }) => role === 'root'),
+    );
+    return roots?.length === 1 && roots[0] === key;
+  }
 
   return {
     title: 'API keys',
     actions: () =>
-      can('keys') ? html`<button type="button" class="primary" @click=${thenReload(create)}>New key</button>` : nothing,
+      holdsKeys()
+        ? html`<button type="button" class="primary" @click=${thenReload(create)}>New key</button>`
+        : signInButton('keys'),
     content: () => html`
       ${accessTabs('/keys')}
-      ${session.caller?.access === 'enforce' ? nothing : notice('warning', 'Access control is not enforced', 'Anyone who can reach a node can use it without a key.')}
+      ${session.caller?.access === 'enforce' ? nothing : notEnforced(holdsKeys())}
       <section class="card">
         ${filters(view, [{ name: 'search', label: 'Name or id contains', type: 'search' }])}
         ${loaded(list, (value) =>
@@ -77,7 +92,7 @@ export function keysPage(view) {
               ['Created', (key) => time(key.created_at)],
               ['Hour of last use', (key) => time(key.last_used)],
               ['Expires', (key) => (key.expires_at ? relativeTime(key.expires_at) : 'never')],
-              ['Actions', (key) => (mayChange(key) ? buttons(key) : nothing), 'buttons'],
+              ['Actions', (key) => (holdsKeys() && mayChange(key) ? buttons(key) : nothing), 'buttons'],
             ],
           }),
         )}
@@ -85,9 +100,55 @@ export function keysPage(view) {
   };
 }
 
+/**
+ * Offers a caller without a credential to sign in, because these changes need a key in every access mode.
+ * @param {string} what
+ */
+export function signInButton(what) {
+  if (credential.get()) return nothing;
+  return html`<button type="button" class="primary" @click=${askToSignIn}>Sign in to change ${what}</button>`;
+}
+
+/** @param {boolean} holdsKeys */
+function notEnforced(holdsKeys) {
+  const remedy = html`Changing keys still needs an admin or root key. To create the first one, run ${code('tidemark access report')} on a node's machine.`;
+  return notice(
+    'warning',
+    'Access control is not enforced',
+    html`Anyone who can reach a node can use it without a key. ${holdsKeys ? nothing : remedy}`,
+  );
+}
+
+/**
+ * Returns a function that tells whether the caller may change keys. That needs an API key with the permission.
+ * Unless access is enforced, the node reports every permission for every caller, so the key's roles are looked up.
+ * @param {View} view
+ */
+function keysPermission(view) {
+  const id = session.caller?.principal?.match(/^key:(.+)/)?.[1];
+  if (!id || !can('keys')) return () => false;
+  if (session.caller?.root || session.caller?.access === 'enforce') return () => true;
+  /** @type {Resource<Key>} */
+  const own = view.load({ path: path`/v1/keys/${id}` });
+  return () => Boolean(own.value?.grants.some(({ role, namespaces }) => role === 'admin' && namespaces?.includes('*')));
+}
+
 /** @param {Key} key */
-function mayChange({ grants }) {
-  return can('keys') && (can('root') || grants.every(({ role }) => TENANT_ROLES.some(([each]) => each === role)));
+function hasOnlyTenantRoles({ grants }) {
+  return grants.every(({ role }) => TENANT_ROLES.some(([each]) => each === role));
+}
+
+/** @param {Key} key */
+function mayChange(key) {
+  return session.caller?.root || hasOnlyTenantRoles(key);
+}
+
+/**
+ * Only tenant default gets new secrets for cluster-wide roles.
+ * @param {Key} key
+ */
+function mayRotate(key) {
+  return currentTenant() === 'default' || hasOnlyTenantRoles(key);
 }
 
 /** @param {Key} key */
@@ -127,7 +188,12 @@ async function create() {
         required: true,
         hint: 'Who or what will use it. Documents and events show this name.',
       },
-      { name: 'role', label: 'Role', options: can('root') ? [...TENANT_ROLES, ...CLUSTER_ROLES] : TENANT_ROLES },
+      {
+        name: 'role',
+        label: 'Role',
+        options:
+          session.caller?.root && currentTenant() === 'default' ? [...TENANT_ROLES, ...CLUSTER_ROLES] : TENANT_ROLES,
+      },
       { name: 'namespaces', label: 'Namespaces', placeholder: 'all', hint: 'Such as: invoices, shop.*' },
       { name: 'expires_in', label: 'Expires in', placeholder: 'never, or such as 90d' },
     ],

@@ -14,10 +14,22 @@ import { field, onSubmit } from '../ui/form.js';
 import { code } from '../ui/format.js';
 import { card, empty, facts, failure, loaded } from '../ui/parts.js';
 import { previewedIds } from './namespace.js';
+import { isContinuable } from './register/frame.js';
 import { saveWithRetention } from './retention.js';
 import { applicableFields, isFixed, PRESETS, patchOf, ruleOf, shownValue, valuesOfRule } from './rule-fields.js';
 
 const TYPING_PAUSE_MILLIS = 250;
+
+/** Not part of the rule: the answer decides which page follows. @type {RuleField} */
+const PREVIOUS_SYSTEM = {
+  name: 'previous_system',
+  label: 'Has another system issued these numbers?',
+  options: [
+    ['', 'No, they are new'],
+    ['yes', 'Yes, continue after its last number'],
+  ],
+  hint: 'If it has, you enter its last number next, so that none is repeated.',
+};
 
 /**
  * @param {View} view
@@ -82,6 +94,7 @@ class Editor {
         <form class="card" aria-label="Rule" @input=${this.#onInput} @submit=${onSubmit(this.#save)}>
           ${this.stored ? nothing : name}
           ${this.#fields(fields.filter((each) => !each.advanced))}
+          ${this.#asksAboutPreviousSystem() ? this.#field(PREVIOUS_SYSTEM) : nothing}
           <details><summary>More settings</summary>${this.#fields(fields.filter((each) => each.advanced))}</details>
           ${failure(this.#saveError)}
           <div class="actions">
@@ -94,6 +107,10 @@ class Editor {
           ${card('Preview', html`<div aria-live="polite" class="stack">${this.#previewed()}</div>`)}
         </div>
       </div>`;
+  }
+
+  #asksAboutPreviousSystem() {
+    return !this.stored && isContinuable(this.values);
   }
 
   #presets() {
@@ -112,9 +129,9 @@ class Editor {
 
   /** @param {(typeof PRESETS)[number]} preset */
   #startFrom(preset) {
-    const { name, description, labels } = this.values;
+    const { name, description, labels, previous_system } = this.values;
     this.#preset = preset;
-    this.values = { ...preset.values, name, description, labels };
+    this.values = { ...preset.values, name, description, labels, previous_system };
     this.shown = this.values;
     this.#saveError = undefined;
     this.#changed();
@@ -165,7 +182,7 @@ class Editor {
       return empty('No preview', `Your key can manage only these names: ${grantedPatterns('manage')?.join(', ')}`);
     }
     if (this.#previewError) return empty('No preview', this.#previewError.message);
-    return this.#preview ? previewedIds(this.#preview) : nothing;
+    return this.#preview ? previewedIds(this.#preview, this.stored) : nothing;
   }
 
   /** @param {Event} event */
@@ -233,7 +250,8 @@ class Editor {
       /** @type {Namespace | undefined} */
       const saved = await (this.#mayDeleteDocuments() ? saveWithRetention(request, this.view.signal) : call(request));
       if (saved) {
-        navigate(href(path`/namespaces/${saved.name}`));
+        const continues = this.#asksAboutPreviousSystem() && this.values.previous_system;
+        navigate(href(continues ? path`/documents/${saved.name}/continue` : path`/namespaces/${saved.name}`));
         toast(`Saved namespace ${saved.name}.`);
       }
     } catch (thrown) {

@@ -10,9 +10,13 @@ import { ask, inform, toast } from '../ui/dialog.js';
 import { code, count, counted, time } from '../ui/format.js';
 import { card, copyable, facts, loaded, notice } from '../ui/parts.js';
 import { exhaustion, kindOf, rateOf } from './namespaces.js';
+import { isContinuable } from './register/frame.js';
 import { retentionNotice } from './retention.js';
 
 const REFRESH_MILLIS = 5000;
+
+/** The API's warning that an open past period may have been numbered elsewhere. It names a field and a command. */
+const UNUSED_PERIODS = /^late opens periods/;
 
 /**
  * @param {View} view
@@ -36,7 +40,10 @@ export function namespacePage(view, name) {
           ${retentionNotice(value)}
           <div class="columns wide-first">
             <div class="stack">${usage(value)}${card('Rule', rule(value))}${howToUse(value, preview.reload)}</div>
-            ${card('Preview', loaded(preview, previewedIds))}
+            ${card(
+              'Preview',
+              loaded(preview, (shown) => previewedIds(shown, value)),
+            )}
           </div>`,
       ),
   };
@@ -151,10 +158,29 @@ function howToUse({ name, mode, frozen, series_counter: hasSeries, allowed_serie
   );
 }
 
-/** @param {Preview} preview */
-export function previewedIds({ examples, warnings }) {
+/** @param {Namespace} namespace */
+function unusedPeriods(namespace) {
+  const { name } = namespace;
+  const link = html`<a href=${href(path`/documents/${name}/continue`)}>Continue after its last number</a> in each period.`;
+  return notice(
+    'info',
+    'Has another system issued these numbers?',
+    html`A past period is still open, and would begin at the first number again. ${isContinuable(namespace) && can('manage', name) ? link : nothing}`,
+  );
+}
+
+/**
+ * @param {Preview} preview
+ * @param {Namespace} [stored] omitted for a new namespace, whose form asks about another system itself
+ */
+export function previewedIds({ examples, warnings }, stored) {
+  /** @param {string} warning */
+  function shown(warning) {
+    if (!UNUSED_PERIODS.test(warning)) return notice('warning', 'Warning', warning);
+    return stored ? unusedPeriods(stored) : nothing;
+  }
   return html`
-    ${warnings.map((warning) => notice('warning', 'Warning', warning))}
+    ${warnings.map(shown)}
     <ol class="examples">${examples.map((id) => html`<li>${code(id)}</li>`)}</ol>
     <p class="muted">A preview reserves nothing.</p>`;
 }

@@ -1,121 +1,116 @@
-// The state of the cluster: what is wrong, the traffic, and the nodes.
+// The state of the cluster: whether it serves, its nodes, what is wrong, and the traffic.
 
-/** @import { Cluster, Finding, Findings, IssuerProcess, Member } from '#api' */
-/** @import { Page, Resource, View } from '../core/view.js' */
+/** @import { Cluster, Finding, IssuerProcess, Member } from '#api' */
+/** @import { Verdict } from '../core/verdict.js' */
+/** @import { Page, View } from '../core/view.js' */
+/** @import { Column } from '../ui/table.js' */
 import { html, nothing } from 'lit-html';
-import { path } from '../core/api.js';
-import { href } from '../core/router.js';
-import { can } from '../core/session.js';
-import { bytes, code, count, millis, NONE, relativeTime } from '../ui/format.js';
-import { badge, card, loaded, notice } from '../ui/parts.js';
+import { health } from '../core/health.js';
+import { isReady, verdictOf } from '../core/verdict.js';
+import { bytes, code, count, counted, label, millis, NONE, relativeTime } from '../ui/format.js';
+import { icon } from '../ui/icons.js';
+import { badge, card, loaded, loadFailure } from '../ui/parts.js';
 import { table } from '../ui/table.js';
 import { archiveCard } from './archive.js';
-import { unexplainedNotice } from './register/unexplained.js';
+import { findingGroups } from './findings.js';
+import { unexplainedNumbers } from './register/unexplained.js';
 import { trafficCharts } from './traffic.js';
 
-const CLUSTER_MILLIS = 3000;
-const FINDINGS_MILLIS = 5000;
+const ICONS = /** @type {const} */ ({ good: 'ok', warning: 'warning', bad: 'critical', neutral: 'info' });
+
+/** @type {Omit<Verdict, 'label'>} */
+const UNKNOWN = { tone: 'neutral', title: "The cluster's status is unknown", detail: 'It may still be serving.' };
 
 /**
  * @param {View} view
  * @returns {Page}
  */
 export function overviewPage(view) {
-  /** @type {Resource<Findings>} */
-  const findings = view.load({ path: '/v1/cluster/findings' }, { every: FINDINGS_MILLIS });
-  /** @type {Resource<Cluster>} */
-  const cluster = view.load({ path: '/v1/cluster' }, { every: CLUSTER_MILLIS });
+  const { cluster, findings } = health;
+  if (!cluster || !findings) throw new Error("the overview needs the cluster's health");
+  view.requests.push(...(health.view?.requests ?? []));
+  // Other pages refresh these less often.
+  if (cluster.value) for (const resource of [cluster, findings]) resource.reload();
   const traffic = trafficCharts(view);
-  const unexplained = unexplainedNotice(view);
+  const unexplained = unexplainedNumbers(view);
   const archive = archiveCard(view);
+
   /** @param {Cluster} value */
-  const members = (value) => nodes(value, Boolean(cluster.error));
-  return {
-    title: 'Overview',
-    content: () => html`
-      <section aria-label="Health" class="stack">${loaded(findings, (report) => health(report, Boolean(findings.error)))}${cluster.error?.status === 0 && cluster.value ? otherConsoles(cluster.value) : nothing}${unexplained()}</section>
+  function content(value) {
+    const stale = Boolean(cluster?.error);
+    const found = findings?.value?.findings ?? [];
+    const { problems, note } = unexplained();
+    const clear = found.length > 0 && found.every(({ severity }) => severity === 'ok') && problems.length === 0;
+    return html`
+      ${status(value, found, stale, clear && !findings?.error)}
+      <section aria-label="Findings" class="stack">${findings && !stale ? loadFailure(findings) : nothing}${findingGroups(found, problems)}${note}</section>
       ${traffic()}
       ${archive()}
-      ${findings.error && cluster.value ? members(cluster.value) : loaded(cluster, members)}`,
-  };
-}
-
-/**
- * @param {Findings} report
- * @param {boolean} stale
- */
-function health({ findings }, stale) {
-  const problems = ['critical', 'warning'].flatMap((severity) => findings.filter((each) => each.severity === severity));
-  return problems.length === 0 && !stale ? notice('good', 'All checks of the cluster pass') : problems.map(problem);
-}
-
-/** @param {Finding} finding */
-function problem(finding) {
-  const { severity, node, message, advice, command, ends_at: end } = finding;
-  const [before, after] = command && advice?.includes(command) ? advice.split(command) : [advice];
-  return notice(
-    severity === 'critical' ? 'bad' : 'warning',
-    html`${node && !message.includes(node) ? `${node}: ` : ''}${message}${end ? html` (${relativeTime(end)})` : nothing}`,
-    html`${before}${after === undefined ? nothing : code(command)}${after}<span class="line">${subjectLink(finding)}</span>`,
-  );
-}
-
-/** @param {Finding} finding */
-function subjectLink({ namespace, transaction, tenant, compensation_state: state }) {
-  if (tenant ? !can('root') : !can('read', namespace ?? undefined)) return nothing;
-  if (transaction) return html`<a href=${href(path`/transactions/${transaction}`, { tenant })}>Open ${transaction}</a>`;
-  if (state) return html`<a href=${href('/compensations', { state, tenant })}>Show them</a>`;
-  return namespace ? html`<a href=${href(path`/namespaces/${namespace}`, { tenant })}>Open ${namespace}</a>` : nothing;
-}
-
-/** @param {Cluster} cluster */
-function otherConsoles({ members, self }) {
-  const links = members
-    .filter((member) => member.name !== self && member.http_address)
-    .map(({ name, http_address: http, raft_address: raft }) => {
-      // A node that listens on all interfaces is reached at the host that its peers use.
-      const address = http?.replace(/^(0\.0\.0\.0|\[[0:]+\])(?=:)/, raft.replace(/:\d+$/, ''));
-      return html`<a class="button" href="${location.protocol}//${address}/console">Open the console on ${name}</a>`;
-    });
-  return html`<div class="actions">${links}</div>`;
+      ${value.issuers.length === 0 ? nothing : issuers(value.issuers)}
+      <p class="muted">Reported by ${value.self} · cluster ${code(value.cluster_id)} · epoch ${value.epoch} · term ${count(value.term)}</p>`;
+  }
+  return { title: 'Overview', content: () => loaded(cluster, content) };
 }
 
 /**
  * @param {Cluster} cluster
+ * @param {Finding[]} findings
+ * @param {boolean} stale
+ * @param {boolean} clear whether nothing at all was found
+ */
+function status(cluster, findings, stale, clear) {
+  const { tone, title, detail } = stale ? UNKNOWN : verdictOf(cluster, findings);
+  const passed = clear && tone === 'good' ? badge(`all ${counted(findings.length, 'check')} pass`, 'good') : nothing;
+  return html`
+    <section class="card status" aria-label="Status">
+      <header class=${tone}>
+        ${icon(ICONS[tone])}
+        <div><h2>${title}</h2><p>${detail}</p></div>
+        ${stale ? badge('out of date', 'warning') : passed}
+      </header>
+      ${members(cluster.members, stale)}
+    </section>`;
+}
+
+/**
+ * @param {Member[]} all
  * @param {boolean} stale
  */
-function nodes(cluster, stale) {
-  const up = cluster.members.filter((member) => member.state === 'up').length;
-  const summary = stale
-    ? badge('out of date', 'warning')
-    : html`<span class="muted">${up} of ${cluster.members.length} up</span>${cluster.leader ? nothing : badge('no leader', 'bad')}`;
-  const members = table('Members', byZone(cluster.members), [
-    [
-      'Node',
-      (member) =>
-        html`<strong>${member.name}</strong>${member.name === cluster.self ? html` <span class="muted">reporting</span>` : nothing}`,
-    ],
-    ['Zone', (member) => member.zone ?? NONE],
-    [
-      'Role',
-      (member) =>
-        stale
-          ? member.role
-          : member.raft_role === 'leader'
-            ? badge('leader', 'info')
-            : (member.raft_role ?? member.role),
-    ],
-    ['State', (member) => (stale ? badge('unknown', 'neutral') : state(member)), 'text'],
-    ['Lag', (member) => count(member.lag), 'number'],
-    ['Clock offset', (member) => millis(member.clock_offset_millis), 'number'],
-    ['Certificate expires', (member) => relativeTime(member.peer_certificate_ends)],
-    ['Disk', (member) => (stale ? NONE : disk(member))],
-    ['Version', (member) => member.version ?? NONE],
+function members(all, stale) {
+  /**
+   * Leaves out a column in which no member has a value.
+   * @param {keyof Member} field
+   * @param {Column<Member>} column
+   */
+  const ifUsed = (field, column) => (all.some((member) => member[field]) ? [column] : []);
+  /**
+   * A member that doesn't respond reports nothing.
+   * @param {(member: Member) => unknown} cell
+   */
+  const ifUp = (cell) => (/** @type {Member} */ member) => (member.state === 'up' ? cell(member) : nothing);
+  return table('Members', byZone(all), [
+    ['Node', (member) => html`<strong>${member.name}</strong>`, 'lead'],
+    ['State', (member) => (stale ? badge('unknown', 'neutral') : state(member)), 'lead'],
+    ['Role', (member) => role(member, stale), 'lead'],
+    ...ifUsed('zone', ['Zone', (member) => member.zone ?? NONE]),
+    ['Lag', ifUp((member) => count(member.lag)), 'number'],
+    ['Clock offset', ifUp((member) => millis(member.clock_offset_millis)), 'number'],
+    ...ifUsed('peer_certificate_ends', [
+      'Certificate expires',
+      ifUp((member) => relativeTime(member.peer_certificate_ends)),
+    ]),
+    ['Disk', ifUp((member) => (stale ? NONE : disk(member)))],
+    ['Version', ifUp((member) => member.version ?? NONE)],
   ]);
-  return html`
-    ${card('Members', members, summary)}
-    ${cluster.issuers.length === 0 ? nothing : issuers(cluster.issuers)}
-    <p class="muted">Cluster ${code(cluster.cluster_id)} · epoch ${cluster.epoch} · term ${count(cluster.term)}</p>`;
+}
+
+/**
+ * @param {Member} member
+ * @param {boolean} stale
+ */
+function role({ role, raft_role: raftRole }, stale) {
+  if (stale || !raftRole) return label(role);
+  return raftRole === 'leader' ? html`<strong>Leader</strong>` : label(raftRole);
 }
 
 /** @param {Member} member */
@@ -123,7 +118,7 @@ function state(member) {
   const trouble = member.trouble ? html`<small>${member.trouble}</small>` : nothing;
   if (member.state !== 'up') return html`${badge(member.state, 'bad')}${trouble}`;
   if (member.draining) return badge('drained', 'warning');
-  return html`${member.ready ? badge('ready', 'good') : badge('not ready', 'warning')}${trouble}`;
+  return html`${isReady(member) ? badge('ready', 'good') : badge('not ready', 'warning')}${trouble}`;
 }
 
 /** @param {Member} member */

@@ -1,6 +1,6 @@
 // Answers "what is this ID?" for IDs, refs, transaction ids and request ids.
 
-/** @import { Document as IssuedDocument, IdReading, LoggedRequest, SearchMatch, SearchResult } from '#api' */
+/** @import { Document as IssuedDocument, IdReading, LoggedRequest, Namespace, SearchMatch, SearchResult } from '#api' */
 /** @import { Page, Resource, View } from '../core/view.js' */
 import { html, nothing } from 'lit-html';
 import { path } from '../core/api.js';
@@ -16,6 +16,11 @@ import { causeBadge, explainButton } from './register/gaps.js';
 import { numbersTable, transactionFacts } from './transaction.js';
 
 /**
+ * What the buttons of a match need.
+ * @typedef {{ reload: () => void, closedThrough: (namespace: string) => string | null | undefined }} Context
+ */
+
+/**
  * @param {View} view
  * @returns {Page}
  */
@@ -28,14 +33,31 @@ export function searchPage(view) {
   }
   /** @type {Resource<SearchResult>} */
   const result = view.load({ path: '/v1/search', query: { q, namespace } });
-  return { title: 'Search', content: () => loaded(result, (value) => results(value, result.reload)) };
+  const context = { reload: result.reload, closedThrough: closingDates(view) };
+  return { title: 'Search', content: () => loaded(result, (value) => results(value, context)) };
+}
+
+/**
+ * Returns a function that tells through which day a namespace's books are closed. It loads each namespace once.
+ * @param {View} view
+ * @returns {Context['closedThrough']}
+ */
+function closingDates(view) {
+  /** @type {Map<string, Resource<Namespace>>} */
+  const namespaces = new Map();
+  return (name) => {
+    if (!namespaces.has(name) && can('read', name) && can('issue', name)) {
+      namespaces.set(name, view.load({ path: path`/v1/namespaces/${name}` }));
+    }
+    return namespaces.get(name)?.value?.closed_through;
+  };
 }
 
 /**
  * @param {SearchResult} result
- * @param {() => void} reload
+ * @param {Context} context
  */
-function results({ query, matches, events, complete }, reload) {
+function results({ query, matches, events, complete }, context) {
   const nothingFound = empty(
     'No match',
     html`Nothing that you may see is named ${code(query)}. Check the spelling, or try only the number.`,
@@ -43,8 +65,8 @@ function results({ query, matches, events, complete }, reload) {
   const [best, ...others] = matches;
   return html`
     ${best?.approximate ? html`<p class="muted">The closest match for ${code(query)}:</p>` : nothing}
-    ${best ? match(best, reload) : events.length === 0 ? nothingFound : nothing}
-    ${others.length === 0 ? nothing : otherMatches(others, reload)}
+    ${best ? match(best, context) : events.length === 0 ? nothingFound : nothing}
+    ${others.length === 0 ? nothing : otherMatches(others, context)}
     ${events.length === 0 ? nothing : card('Events', eventsTable(events))}
     ${complete ? nothing : notice('info', 'There may be more', 'The search stopped at its limit. The audit log and the register can list everything.')}`;
 }
@@ -52,24 +74,24 @@ function results({ query, matches, events, complete }, reload) {
 /**
  * Names the other documents, because a number such as 31 exists in every year.
  * @param {SearchMatch[]} others
- * @param {() => void} reload
+ * @param {Context} context
  */
-function otherMatches(others, reload) {
+function otherMatches(others, context) {
   const named = others
     .flatMap((each) => each.document?.id ?? each.transaction?.id ?? each.number?.id ?? [])
     .slice(0, 3);
   return html`
     <details>
       <summary>${counted(others.length, 'other match', 'other matches')}${named.map((id) => html` · ${code(id)}`)}</summary>
-      <div class="stack">${others.map((each) => match(each, reload))}</div>
+      <div class="stack">${others.map((each) => match(each, context))}</div>
     </details>`;
 }
 
 /**
  * @param {SearchMatch} found
- * @param {() => void} reload
+ * @param {Context} context
  */
-function match(found, reload) {
+function match(found, context) {
   const { type, namespace, reading, document, number, transaction, request, key } = found;
   if (type === 'request') return request ? requestCard(request) : nothing; // Otherwise only its events are known.
   if (type === 'namespace')
@@ -82,8 +104,8 @@ function match(found, reload) {
       badge(transaction.state),
     );
   }
-  if (namespace && document) return documentCard(found, namespace, document, reload);
-  if (namespace && number) return numberCard(found, namespace, number, reload);
+  if (namespace && document) return documentCard(found, namespace, document, context);
+  if (namespace && number) return numberCard(found, namespace, number, context.reload);
   return card(
     reading?.kind === 'sequence' ? 'Number' : `ID in the format ${reading?.kind}`,
     html`${answer(found)}${facts({ Namespace: namespaceLink(namespace ?? reading?.namespace), ...readingFacts(reading ?? {}) })}`,
@@ -100,9 +122,9 @@ function answer({ summary }) {
  * @param {SearchMatch} found
  * @param {string} namespace
  * @param {IssuedDocument} document
- * @param {() => void} reload
+ * @param {Context} context
  */
-function documentCard(found, namespace, document, reload) {
+function documentCard(found, namespace, document, { reload, closedThrough }) {
   const transaction = found.reading?.transaction?.id;
   const corrections = document.corrections?.map(
     (each) => html`<div>${searchLink(each.id, each.namespace ?? namespace)}</div>`,
@@ -123,7 +145,7 @@ function documentCard(found, namespace, document, reload) {
       Corrects: searchLink(document.corrects, document.corrects_namespace ?? namespace),
       'Corrected by': corrections?.length ? corrections : null,
     })}`,
-    html`${badge(document.state)}${registerButton(namespace, document)}${document.value == null ? nothing : creditNoteButton(namespace, document, reload)}${cancelButton(namespace, { ...document, transaction }, reload)}`,
+    html`${badge(document.state)}${registerButton(namespace, document)}${document.value == null ? nothing : creditNoteButton(namespace, document, reload)}${cancelButton(namespace, { ...document, transaction }, closedThrough(namespace), reload)}`,
   );
 }
 

@@ -6,7 +6,7 @@ import { ApiError, call, path } from '../core/api.js';
 import { href, navigate } from '../core/router.js';
 import { session } from '../core/session.js';
 import { ask, inform, toast } from '../ui/dialog.js';
-import { code } from '../ui/format.js';
+import { code, counted } from '../ui/format.js';
 import { QUOTAS, SUSPENSION } from './usage.js';
 
 export const AFTER_A_PURGE =
@@ -24,6 +24,8 @@ const CHANGES = {
  * @param {() => void} reload
  */
 export function tenantButtons(tenant, reload) {
+  // Changing a tenant needs a root key in every access mode.
+  if (!session.caller?.root) return [];
   const changes = tenant.name === 'default' ? { Quotas: editTenant } : CHANGES[tenant.state ?? 'active'];
   return Object.entries(changes ?? {}).map(
     ([label, change]) => html`
@@ -111,10 +113,17 @@ async function resume({ name }) {
 }
 
 /** @param {Tenant} tenant */
-async function remove({ name }) {
+async function remove({ name, keys }) {
+  if (keys) {
+    await inform(
+      `Tenant ${name} can't be deleted yet`,
+      html`<p>Revoke its ${counted(keys, 'key')} and delete its namespaces first.</p>`,
+    );
+    return;
+  }
   const deleted = await ask({
     title: `Delete tenant ${name}?`,
-    text: "It must have no keys or namespaces left. It loses its token issuers and destinations for good. Its documents are kept until you purge it, but can't be read unless you undelete it.",
+    text: "It must have no namespaces left. It loses its token issuers and destinations for good. Its documents are kept until you purge it, but can't be read unless you undelete it.",
     confirm: 'Delete tenant',
     destructive: true,
     request: () => ({ method: 'DELETE', path: path`/v1/tenants/${name}` }),
@@ -145,10 +154,6 @@ async function offerNamespaces(tenant, rules) {
   const names = Object.keys(rules);
   if (names.length === 0) return;
   const command = code(`tidemark tenant undelete ${tenant}`);
-  if (!session.caller?.root) {
-    await inform('Its namespaces are still deleted', html`<p>To bring them back, run ${command} with a root key.</p>`);
-    return;
-  }
   /** @type {Namespace | undefined} */
   const restored = await ask({
     title: 'Bring back a namespace?',

@@ -10,7 +10,7 @@ import { filters } from '../ui/form.js';
 import { count, counted, time } from '../ui/format.js';
 import { badge, card, empty, facts, loaded, notice } from '../ui/parts.js';
 import { pagedTable } from '../ui/table.js';
-import { accessTabs } from './keys.js';
+import { accessTabs, signInButton } from './keys.js';
 import { AFTER_A_PURGE, editTenant, tenantButtons } from './tenant-changes.js';
 import { quota, seesAllUsage, usageReport } from './usage.js';
 
@@ -40,7 +40,10 @@ export function tenantsPage(view) {
 
   return {
     title: 'Tenants',
-    actions: () => html`<button type="button" class="primary" @click=${create}>New tenant</button>`,
+    actions: () =>
+      session.caller?.root
+        ? html`<button type="button" class="primary" @click=${create}>New tenant</button>`
+        : signInButton('tenants'),
     content: () => html`
       ${accessTabs('/tenants')}
       <section class="card">
@@ -111,7 +114,8 @@ export function tenantPage(view, name) {
     );
   return {
     title: `Tenant ${name}`,
-    actions: () => (tenant.value ? tenantButtons(tenant.value, () => navigate(here({}))) : nothing),
+    actions: () =>
+      html`${signInButton('tenants')}${tenant.value ? tenantButtons(tenant.value, () => navigate(here({}))) : nothing}`,
     content: () => html`
       ${accessTabs('/tenants')}
       ${loaded(tenant, (value) => html`${status(value)}${value.purged_rows == null ? usage() : purgeProgress(value)}`)}`,

@@ -11,7 +11,7 @@ import { code, count, NONE, prose, relativeTime, time, who } from '../ui/format.
 import { namespaceLink, searchLink } from '../ui/links.js';
 import { badge, card, facts, failure, loaded } from '../ui/parts.js';
 import { table } from '../ui/table.js';
-import { CANCEL_UNDOES_NOTHING, compensationButtons, lastAttempt } from './compensations.js';
+import { CANCEL_UNDOES_NOTHING, compensationBadge, compensationButtons, lastAttempt } from './compensations.js';
 
 const REFRESH_MILLIS = 5000;
 const IDS_SHOWN_MAX = 20;
@@ -105,7 +105,7 @@ function timeline(transaction, compensations, reload) {
   /** @param {Compensation} compensation */
   const step = (compensation) =>
     entry(
-      html`<strong>Undo step ${compensation.step}</strong> ${badge(compensation.state)}`,
+      html`<strong>Undo step ${compensation.step}</strong> ${compensationBadge(compensation)}`,
       compensation.changed_at,
       html`
         <small>${code(compensation.url)}</small>

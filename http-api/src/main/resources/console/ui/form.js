@@ -126,3 +126,23 @@ export function filters(view, fields, adjust = (values) => values) {
       ${needsButton ? html`<button type="submit">Apply</button>` : nothing}
     </form>`;
 }
+
+/**
+ * Returns a function that draws filters. On a phone they wait behind a button, unless one of them is in use.
+ * @param {View} view
+ * @param {(values: FormValues) => FormValues} adjust
+ */
+export function foldedFilters(view, adjust) {
+  /** @type {boolean | undefined} */
+  let chosen;
+  return (/** @type {Field[]} */ fields) => {
+    const shown = chosen ?? fields.some(({ name }) => view.query[name]);
+    function toggle() {
+      chosen = !shown;
+      view.redraw();
+    }
+    return html`
+      <button type="button" class="fold" aria-expanded=${shown} @click=${toggle}>${shown ? 'Hide filters' : 'Show filters'}</button>
+      ${filters(view, fields, adjust)}`;
+  };
+}

@@ -3,6 +3,7 @@
 /** @import { ApiError, Query } from '../core/api.js' */
 /** @import { Resource } from '../core/view.js' */
 import { html, nothing } from 'lit-html';
+import { otherConsoles } from '../core/health.js';
 import { href } from '../core/router.js';
 import { code, count, label, NONE } from './format.js';
 import { icon } from './icons.js';
@@ -102,12 +103,24 @@ export function loading() {
  * @param {Resource<T>} resource
  * @param {(value: T) => unknown} show
  */
-export function loaded({ value, error, reload }, show) {
+export function loaded(resource, show) {
+  const { value, error } = resource;
   if (value === undefined && !error) return loading();
+  return html`${loadFailure(resource)}${value === undefined ? nothing : show(value)}`;
+}
+
+/**
+ * Shows why a resource failed to load, if it did, and what the user can do.
+ * @param {Resource<unknown>} resource
+ */
+export function loadFailure({ value, error, reload }) {
+  const consoles = (error?.status === 0 ? otherConsoles() : []).map(
+    ({ name, url }) => html`<a class="button" href=${url}>Open the console on ${name}</a>`,
+  );
   const next = error?.temporary
-    ? html`<small>Retrying. ${value === undefined ? '' : 'What you see below may be out of date.'}</small>`
+    ? html`<small>Retrying. ${value === undefined ? '' : 'What you see below may be out of date.'}</small>${consoles}`
     : html`<button type="button" class="link" @click=${reload}>Try again</button>`;
-  return html`${failure(error, next)}${value === undefined ? nothing : show(value)}`;
+  return failure(error, next);
 }
 
 /** @param {Record<string, number>} values counts, by what they count */

@@ -4,8 +4,8 @@ import { empty } from './parts.js';
 
 /**
  * @template T
- * @typedef {[heading: string, cell: (row: T) => unknown, kind?: 'number' | 'text' | 'buttons']} Column
- *   A text column wraps; the others don't.
+ * @typedef {[heading: string, cell: (row: T) => unknown, kind?: 'number' | 'text' | 'buttons' | 'lead' | 'menu']} Column
+ *   A text column wraps; the others don't. On a phone, lead columns and a menu form a row's first line, without labels.
  */
 
 /**
@@ -22,7 +22,7 @@ export function table(name, rows, columns) {
           <tr>${columns.map(([heading, , kind]) => html`<th scope="col" class=${kind ?? nothing}><span>${heading}</span></th>`)}</tr>
         </thead>
         <tbody>
-          ${rows.map((row) => html`<tr>${columns.map(([heading, cell, kind]) => html`<td class=${kind ?? nothing} data-heading=${heading}>${cell(row)}</td>`)}</tr>`)}
+          ${rows.map((row) => html`<tr>${columns.map(([heading, cell, kind]) => html`<td class=${kind ?? nothing} data-heading=${heading}><div>${cell(row)}</div></td>`)}</tr>`)}
         </tbody>
       </table>
     </div>`;
@@ -47,13 +47,16 @@ export function pagedTable({ name, rows, next, columns, whenEmpty }) {
   return html`${next ? unfinished : whenEmpty}${pager(next)}`;
 }
 
-/** @param {string | null | undefined} next */
-function pager(next) {
+/**
+ * @param {string | null | undefined} next the token of the next page
+ * @param {string} [name] for screen readers
+ */
+export function pager(next, name = 'Pages') {
   const first = !new URLSearchParams(location.search).has('page');
   if (first && !next) return nothing;
   const cameFromList = history.state?.from?.split('?')[0] === location.pathname;
   return html`
-    <nav class="pager" aria-label="Pages">
+    <nav class="pager" aria-label=${name}>
       ${first ? nothing : html`<a class="button" href=${here({ page: null })}>First</a>`}
       ${first || !cameFromList ? nothing : html`<button type="button" @click=${() => history.back()}>Previous</button>`}
       ${next ? html`<a class="button" href=${here({ page: next })}>Next</a>` : nothing}

@@ -15,12 +15,14 @@ const REASON = { name: 'reason', label: 'Reason', required: true, hint: 'Auditor
 
 /**
  * @param {string} namespace
- * @param {Pick<ListedDocument, 'id' | 'ref' | 'transaction' | 'state'>} document
+ * @param {Pick<ListedDocument, 'id' | 'ref' | 'transaction' | 'state' | 'date'>} document
+ * @param {string | null | undefined} closedThrough the last day of the closed books
  * @param {() => void} reload
  */
-export function cancelButton(namespace, document, reload) {
-  const { id, transaction, state } = document;
-  if (state !== 'issued' || !can('issue', namespace)) return nothing;
+export function cancelButton(namespace, document, closedThrough, reload) {
+  const { id, transaction, state, date } = document;
+  const closed = closedThrough && date && date <= closedThrough;
+  if (state !== 'issued' || closed || !can('issue', namespace)) return nothing;
   const others = transaction ? ` This cancels all numbers of transaction ${transaction}. ${CANCEL_UNDOES_NOTHING}` : '';
 
   async function cancel() {

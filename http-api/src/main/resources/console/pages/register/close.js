@@ -14,6 +14,8 @@ import { table } from '../../ui/table.js';
 import { ALL_PERIODS, registerTab } from './frame.js';
 import { gapReport } from './gaps.js';
 
+const GAPS_SHOWN_AT_FIRST = 5;
+
 const TRANSACTIONS_MAX = 1000;
 const EFFECT =
   "Documents dated up to that day can't be issued, imported, changed or cancelled. A later credit note can still correct them.";
@@ -70,7 +72,7 @@ function reviewOf(view, namespace, through) {
     path: path`/v1/namespaces/${name}/preview`,
     body: { closed_through: through },
   });
-  const drawGaps = gapReport(view, namespace, scope, gaps.reload);
+  const drawGaps = gapReport(view, namespace, scope, gaps.reload, GAPS_SHOWN_AT_FIRST);
   const closeButton = () => html`
     <div class="actions">
       <button type="button" class="primary" ?disabled=${!gaps.value || !open.value}

@@ -10,12 +10,13 @@ import { ApiError, download, path } from '../../core/api.js';
 import { csvName, prefersSemicolons } from '../../core/csv.js';
 import { here } from '../../core/router.js';
 import { inform, toast } from '../../ui/dialog.js';
-import { filters } from '../../ui/form.js';
+import { foldedFilters } from '../../ui/form.js';
 import { code, NONE, prose, who } from '../../ui/format.js';
 import { icon } from '../../ui/icons.js';
 import { searchLink, transactionLink } from '../../ui/links.js';
+import { rowMenu } from '../../ui/menu.js';
 import { badge, card, empty, loaded } from '../../ui/parts.js';
-import { pagedTable } from '../../ui/table.js';
+import { pagedTable, pager } from '../../ui/table.js';
 import { cancelButton, cancelByNumberButton } from './cancel.js';
 import { creditNoteButton } from './credit-note.js';
 import {
@@ -84,16 +85,25 @@ function register(view, namespace) {
   }
 
   const selection = scopeWords(scope);
-  const drawGaps = gapReport(view, namespace, scope, reload);
+  const drawGaps = gapReport(view, namespace, scope, reload, 0);
+  const downloadGaps = downloadButton('gaps', gapsRequest, [name, 'gaps', ...selection]);
+  const drawFilters = foldedFilters(view, (values) => changedScope(scope, values));
   return () => html`
-    ${filters(view, [...choices.fields(scope), ...LIST_FILTERS], (values) => changedScope(scope, values))}
+    ${drawFilters([...choices.fields(scope), ...LIST_FILTERS])}
     ${documents.error ? nothing : choices.failure()}
     ${gaps?.value && allGaps?.value ? unexplainedElsewhere(name, gaps.value, allGaps.value) : nothing}
-    ${gaps ? card(['Totals and gaps', ...selection].join(' · '), loaded(gaps, drawGaps), downloadButton('gaps', gapsRequest, [name, 'gaps', ...selection])) : nothing}
+    ${
+      gaps
+        ? card(
+            ['Totals and gaps', ...selection].join(' · '),
+            loaded(gaps, (report) => drawGaps(report, downloadGaps)),
+          )
+        : nothing
+    }
     ${card(
       'Register',
       loaded(documents, (value) => documentsTable(namespace, value, reload)),
-      html`${namespace.closed_through ? badge(`closed through ${namespace.closed_through}`) : nothing}${cancelByNumberButton(name)}${downloadButton('documents', documentsRequest, [name, ...selection, state])}`,
+      html`${namespace.closed_through ? badge(`closed through ${namespace.closed_through}`) : nothing}${cancelByNumberButton(name)}${downloadButton('documents', documentsRequest, [name, ...selection, state])}${documents.value?.documents.length ? pager(documents.value.next_page_token, 'Pages, above the list') : nothing}`,
     )}`;
 }
 
@@ -109,16 +119,18 @@ function documentsTable({ name, kind, series_counter: hasSeries, closed_through:
     (row) => (row.series ? html`<a href=${here({ series: row.series, page: null })}>${row.series}</a>` : NONE),
   ];
   /** @param {ListedDocument} row */
-  const actions = (row) => html`
-    ${kind === 'sequence' ? creditNoteButton(name, row, reload) : nothing}
-    ${closed && row.date && row.date <= closed ? nothing : cancelButton(name, row, reload)}`;
+  const actions = (row) =>
+    rowMenu(row.id, [
+      kind === 'sequence' ? creditNoteButton(name, row, reload) : nothing,
+      cancelButton(name, row, closed, reload),
+    ]);
   return pagedTable({
     name: 'Documents',
     rows: page.documents,
     next: page.next_page_token,
     whenEmpty: empty('No documents', 'None match the filters, or no ID was issued for a ref or in a transaction yet.'),
     columns: [
-      ['Number', (row) => searchLink(row.id, name)],
+      ['Number', (row) => searchLink(row.id, name), 'lead'],
       [
         'Ref or transaction',
         (row) => (row.transaction ? transactionLink(row.transaction) : code(row.ref || null)),
@@ -126,10 +138,10 @@ function documentsTable({ name, kind, series_counter: hasSeries, closed_through:
       ],
       ...(hasSeries ? [series] : []),
       ['Date', (row) => row.date ?? html`<span class="muted">unknown</span>`],
-      ['State', (row) => badge(row.state)],
+      ['State', (row) => badge(row.state), 'lead'],
       ['Notes', (row) => notes(name, row), 'text'],
       ['Issued by', (row) => who(row.by)],
-      ['Actions', actions, 'buttons'],
+      ['Actions', actions, 'menu'],
     ],
   });
 }
@@ -139,6 +151,7 @@ function documentsTable({ name, kind, series_counter: hasSeries, closed_through:
  * @param {ListedDocument} document
  */
 function notes(namespace, { reason, corrects, corrects_namespace: target, corrections }) {
+  if (!reason && !corrects && !corrections?.length) return nothing;
   return html`
     ${reason ? prose(reason) : nothing}
     ${corrects ? html`<p>Corrects ${searchLink(corrects, target ?? namespace)}</p>` : nothing}

@@ -16,6 +16,12 @@ export const CHOICES_MAX = 1000;
 /** @param {Namespace} namespace */
 export const isGapless = (namespace) => namespace.mode === 'gapless';
 
+/**
+ * An opaque template prints its values in an order of its own, so no other system's last ID has a place in it.
+ * @param {{ kind?: string, template?: string | null }} rule
+ */
+export const isContinuable = ({ kind, template }) => kind === 'sequence' && !template?.includes('{opaque');
+
 /** @type {{ name: string, tab: string, offered: (namespace: Namespace) => boolean }[]} */
 const TABS = [
   { name: 'Register', tab: '', offered: () => true },
@@ -24,7 +30,7 @@ const TABS = [
   {
     name: 'Continue numbering',
     tab: '/continue',
-    offered: ({ kind, name }) => kind === 'sequence' && can('manage', name),
+    offered: (namespace) => isContinuable(namespace) && can('manage', namespace.name),
   },
   { name: 'Close the books', tab: '/close', offered: ({ kind, name }) => kind === 'sequence' && can('manage', name) },
 ];

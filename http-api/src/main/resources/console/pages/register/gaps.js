@@ -14,8 +14,6 @@ import { table } from '../../ui/table.js';
 import { ALL_PERIODS, isGapless } from './frame.js';
 import { isUnexplained, numberLine, span, toneOf, totalOf } from './number-line.js';
 
-const SHOWN_AT_FIRST = 5;
-
 /** @type {Record<string, string>} */
 const CAUSES = {
   open: 'in progress',
@@ -36,29 +34,32 @@ export function causeBadge(gap) {
  * @param {Namespace} namespace
  * @param {FormValues} scope
  * @param {() => void} reload
- * @returns {(report: Gaps) => unknown}
+ * @param {number} shownAtFirst how many gaps are listed until the user asks for all
+ * @returns {(report: Gaps, buttons?: unknown) => unknown}
  */
-export function gapReport(view, namespace, { period, series, from, to }, reload) {
+export function gapReport(view, namespace, { period, series, from, to }, reload, shownAtFirst) {
   const oneCounter = period !== ALL_PERIODS && (namespace.series_counter !== 'separate' || series);
-  let expanded = false;
+  let expanded = view.query.gaps === 'shown';
   function toggle() {
     expanded = !expanded;
     view.redraw();
   }
 
-  return (report) => {
+  return (report, buttons = nothing) => {
     if (totalOf(report) === 0n) return html`<p class="muted">No number matches the filters.</p>${undated(report)}`;
     const gaps = report.gaps.toSorted((a, b) => Number(isUnexplained(b)) - Number(isUnexplained(a)));
-    const all = report.next_page_token ? 'the first' : 'all';
+    const shown = expanded ? gaps : gaps.slice(0, shownAtFirst);
+    const more = `Show ${report.next_page_token ? 'the first ' : ''}${counted(gaps.length, 'gap')}`;
+    const fewer = shownAtFirst === 0 ? 'Hide gaps' : 'Show fewer';
+    const toggleButton = html`<button type="button" aria-expanded=${expanded} @click=${toggle}>${expanded ? fewer : more}</button>`;
     return html`
       ${verdict(report, namespace)}
       ${oneCounter && !from && !to ? numberLine(report, namespace) : nothing}
-      ${totals(report, namespace)}
+      <div class="totals">${totals(report, namespace)}<div class="actions">${gaps.length > shownAtFirst ? toggleButton : nothing}${buttons}</div></div>
       ${series && namespace.series_counter === 'shared' ? html`<p class="muted">All series share one counter, so this report covers them all.</p>` : nothing}
       ${undated(report)}
-      ${gaps.length === 0 ? nothing : gapsTable(namespace.name, expanded ? gaps : gaps.slice(0, SHOWN_AT_FIRST), reload)}
-      ${gaps.length > SHOWN_AT_FIRST ? html`<div><button type="button" @click=${toggle}>${expanded ? 'Show fewer' : `Show ${all} ${count(gaps.length)} gaps`}</button></div>` : nothing}
-      ${report.next_page_token ? html`<p class="muted">There are more gaps than this page can show. Narrow the filters, or download them.</p>` : nothing}`;
+      ${shown.length === 0 ? nothing : gapsTable(namespace.name, shown, reload)}
+      ${expanded && report.next_page_token ? html`<p class="muted">There are more gaps than this page can show. Narrow the filters, or download them.</p>` : nothing}`;
   };
 }
 

@@ -103,7 +103,7 @@ function done(name, report) {
   return card(
     'Result',
     html`${notice('good', 'The file was imported', 'Check the register for numbers that the file lacked.')}${effects(report)}`,
-    html`<a class="button primary" href=${href(path`/documents/${name}`, { period: ALL_PERIODS })}>Open the register</a>`,
+    html`<a class="button primary" href=${href(path`/documents/${name}`, { period: ALL_PERIODS, gaps: 'shown' })}>Open the register</a>`,
   );
 }
 

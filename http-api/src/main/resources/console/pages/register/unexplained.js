@@ -2,6 +2,7 @@
 
 /** @import { Gaps, NamespacePage } from '#api' */
 /** @import { Resource, View } from '../../core/view.js' */
+/** @import { Problem } from '../findings.js' */
 import { html, nothing } from 'lit-html';
 import { call, path } from '../../core/api.js';
 import { href } from '../../core/router.js';
@@ -13,7 +14,7 @@ import { ALL_PERIODS, CHOICES_MAX, isGapless } from './frame.js';
 const CHECKED_MAX = 50;
 
 /** @param {string} name */
-export const allPeriodsUrl = (name) => href(path`/documents/${name}`, { period: ALL_PERIODS });
+export const allPeriodsUrl = (name) => href(path`/documents/${name}`, { period: ALL_PERIODS, gaps: 'shown' });
 
 /**
  * Loads totals when they are first shown, one at a time, because a report can take a while.
@@ -40,25 +41,27 @@ export function lazyTotals(view) {
 }
 
 /**
- * Returns a function that draws the overview's notice about the tenant's registers.
+ * Returns a function that tells the overview what is missing from the tenant's registers.
  * @param {View} view
  */
-export function unexplainedNotice(view) {
+export function unexplainedNumbers(view) {
   /** @type {Resource<NamespacePage> | undefined} */
   const list = can('read') ? view.load({ path: '/v1/namespaces', query: { limit: CHOICES_MAX } }) : undefined;
   const totalsOf = lazyTotals(view);
   return () => {
     const registers = list?.value?.namespaces.filter(isGapless) ?? [];
     const reports = registers.slice(0, CHECKED_MAX).map(({ name, period }) => totalsOf(name, period && ALL_PERIODS));
-    const lines = reports.flatMap((report) =>
+    const links = reports.flatMap((report) =>
       report && report.unexplained !== '0'
-        ? html`<span class="line"><a href=${allPeriodsUrl(report.name)}>${counted(report.unexplained, 'number')} in ${report.name}</a></span>`
+        ? html`<a href=${allPeriodsUrl(report.name)}>${counted(report.unexplained, 'number')} in ${report.name}</a>`
         : [],
     );
+    const advice = links.map((link, index) => html`${index === 0 ? '' : ', '}${link}`);
+    /** @type {Problem[]} */
+    const problems = links.length === 0 ? [] : [{ title: 'Some numbers are missing without a reason', advice }];
     const partial = list?.value?.next_page_token || registers.length > CHECKED_MAX || reports.includes(null);
-    return html`
-      ${lines.length === 0 ? nothing : notice('warning', 'Some numbers are missing without a reason', lines)}
-      ${partial ? html`<p class="muted">Not every register was checked for missing numbers. See Documents for the others.</p>` : nothing}`;
+    const note = html`<p class="muted">Not every register was checked for missing numbers. See Documents for the others.</p>`;
+    return { problems, note: partial ? note : nothing };
   };
 }
 
