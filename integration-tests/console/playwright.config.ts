@@ -28,8 +28,10 @@ export default defineConfig({
     },
   },
   // The outage test kills the cluster, so it runs last.
-  projects: [
-    { name: 'console', testIgnore: 'outage.spec.ts' },
-    { name: 'outage', testMatch: 'outage.spec.ts' },
-  ],
+  projects: process.env.README_PICTURE
+    ? [{ name: 'picture', testMatch: 'readme-picture.ts' }]
+    : [
+        { name: 'console', testIgnore: 'outage.spec.ts' },
+        { name: 'outage', testMatch: 'outage.spec.ts' },
+      ],
 });
