@@ -229,6 +229,12 @@ test('the first document is on the first screen, also on a phone, and the next p
   await field(page, 'Period').selectOption(String(year));
   await expect(first).toContainText(`INV-${year}-000140`);
   await expect(field(page, 'Period')).toBeVisible();
+
+  // Each label begins at the same place, also after a column of numbers.
+  await showGaps(page);
+  for (const cell of await rows(page, 'Gaps').first().locator('td').all()) {
+    await expect(cell).toHaveCSS('padding-left', '0px');
+  }
 });
 
 test("a row's actions are in one menu, which works with the keyboard", async ({ page }) => {

@@ -14,6 +14,7 @@ import {
   rows,
   search,
   settled,
+  showGaps,
   test,
   upload,
 } from './support/console';
@@ -98,6 +99,7 @@ async function tour(page: Page, sections: string[], namespace: string, ref: stri
     await link(page, namespace).first().click();
     await look();
     await link(page.getByRole('main'), 'Documents').click();
+    await showGaps(page);
     await look();
     for (const tab of ['Compare with your books', 'Import'].filter((each) => offered.has(each))) {
       await link(page, tab).click();

@@ -98,6 +98,6 @@ test('text that names nothing says so', async ({ page }) => {
 
 test('a pasted key stays out of the URL', async ({ page }) => {
   await search(page, rootKey);
-  await expect(page.getByRole('status')).toContainText("so it wasn't sent");
+  await expect(page.locator('#toasts')).toContainText("so it wasn't sent");
   await expect(page).toHaveURL('/console/search');
 });
