@@ -1,5 +1,6 @@
 package io.tidemark.tools.ids;
 
+import io.tidemark.access.ApiKeyText;
 import io.tidemark.http.api.id.GenerateRequest;
 import io.tidemark.http.api.id.GeneratedIds;
 import io.tidemark.node.service.IssueRequest;
@@ -72,7 +73,9 @@ public final class GenerateCommand implements Callable<Integer> {
   @Option(
       names = "--key",
       paramLabel = "TEXT",
-      description = "An idempotency key. Repeating the request within a day returns the same IDs.")
+      description =
+          "An idempotency key, not an API key. Repeating the request within a day returns the"
+              + " same IDs.")
   private @Nullable String key;
 
   @Option(
@@ -94,6 +97,12 @@ public final class GenerateCommand implements Callable<Integer> {
     if (namespace != null && format != null) {
       throw new ParameterException(
           spec.commandLine(), "--namespace and --format exclude each other: give one");
+    }
+    if (key != null && key.strip().matches(ApiKeyText.REGEX)) {
+      throw new ParameterException(
+          spec.commandLine(),
+          "--key takes an idempotency key, so an API key there would get the same IDs for a day;"
+              + " supply the API key with --api-key-file FILE or TIDEMARK_API_KEY");
     }
     boolean json = client.output() == Output.JSON;
     String body =

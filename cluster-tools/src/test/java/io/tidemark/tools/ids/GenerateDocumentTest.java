@@ -2,13 +2,15 @@ package io.tidemark.tools.ids;
 
 import static io.tidemark.tools.CommandRun.run;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.tidemark.server.FakeNode;
 import io.tidemark.tools.CommandRun;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Tests {@code generate --ref} against a fake node. */
+/** Tests {@code generate --ref} and {@code --key} against a fake node. */
 final class GenerateDocumentTest {
 
   @Test
@@ -48,6 +50,21 @@ final class GenerateDocumentTest {
       assertTrue(
           node.calls().getFirst().contains("\"corrects\":\"7\",\"corrects_namespace\":\"a\""),
           node.calls()::toString);
+    }
+  }
+
+  @Test
+  void anApiKeyIsRefusedAsAnIdempotencyKey() {
+    String secret = "b".repeat(43);
+    String apiKey = "tmk_%s_%s_cccccc".formatted("a".repeat(16), secret);
+    try (FakeNode node = FakeNode.answering(200, "1")) {
+      CommandRun refused = run("generate", "--key", apiKey, "--endpoints", node.url());
+      assertEquals(2, refused.exit());
+      assertTrue(refused.err().contains("--api-key-file"), refused.err());
+      assertFalse(refused.err().contains(secret), refused.err());
+      assertEquals(List.of(), node.calls());
+
+      assertEquals(0, run("generate", "--key", "tmk_order_1", "--endpoints", node.url()).exit());
     }
   }
 }
