@@ -5,6 +5,7 @@ import io.tidemark.server.command.ExitCode;
 import io.tidemark.tools.client.ApiCall;
 import io.tidemark.tools.client.ApiResult;
 import io.tidemark.tools.client.ClientOptions;
+import io.tidemark.tools.client.Failure;
 import io.tidemark.tools.output.Columns;
 import io.tidemark.tools.output.CommandOutput;
 import io.tidemark.tools.output.NewRoute;
@@ -23,6 +24,11 @@ import picocli.CommandLine.Spec;
     description = "Print who the key or token belongs to, and what it may do.",
     footer = {"", "Example:", "  tidemark whoami"})
 public final class WhoamiCommand implements Callable<Integer> {
+
+  private static final String WITHOUT_KEY =
+      "\nYou still need a key to act in another tenant, or to change keys, tenants, token issuers"
+          + " or destinations.\n"
+          + Failure.FIRST_KEY;
 
   @Spec private CommandSpec spec;
   @Mixin private ClientOptions client;
@@ -45,14 +51,15 @@ public final class WhoamiCommand implements Callable<Integer> {
           case JSON -> response.text();
           case PLAIN -> principal;
           case TABLE ->
-              "%s in tenant %s, access: %s\n\n%s"
+              "%s in tenant %s, access: %s\n\n%s%s"
                   .formatted(
                       caller.name() == null
                           ? principal
                           : "%s (%s)".formatted(principal, caller.name()),
                       caller.tenant(),
                       caller.access(),
-                      Columns.aligned(List.of("PERMISSION", "NAMESPACES"), rows));
+                      Columns.aligned(List.of("PERMISSION", "NAMESPACES"), rows),
+                      caller.principal() == null ? WITHOUT_KEY : "");
         });
     return ExitCode.OK.code();
   }

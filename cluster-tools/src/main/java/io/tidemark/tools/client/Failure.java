@@ -14,6 +14,14 @@ import java.util.Optional;
  */
 public record Failure(ExitCode exitCode, List<String> lines) {
 
+  /** Explains how to get a key while access control is not enforced. */
+  public static final String FIRST_KEY =
+      "If the cluster has no key yet, 'tidemark access report' creates the root key, and clients"
+          + " still need none.";
+
+  private static final String SUPPLY_KEY =
+      "; supply a key with --api-key-file FILE or TIDEMARK_API_KEY";
+
   public Failure {
     lines = List.copyOf(lines);
   }
@@ -53,7 +61,7 @@ public record Failure(ExitCode exitCode, List<String> lines) {
         (detail.isEmpty()
                 ? "the node answered with status " + response.status()
                 : CommandHints.forCommands(detail))
-            + keyAdvice(response));
+            + keyAdvice(response, code));
     for (ProblemDetails.FieldError error : problem.map(ProblemDetails::errors).orElse(List.of())) {
       lines.add("  %s: %s".formatted(error.field(), CommandHints.forCommands(error.detail())));
     }
@@ -68,13 +76,17 @@ public record Failure(ExitCode exitCode, List<String> lines) {
     return new Failure(unknown ? ExitCode.OUTCOME_UNKNOWN : exitCode(response.status()), lines);
   }
 
-  /** Returns a hint on supplying a key if the response is a 401. */
-  private static String keyAdvice(ApiResult.Response response) {
+  /** Returns a hint on supplying a key, if a missing or invalid one caused the refusal. */
+  private static String keyAdvice(ApiResult.Response response, String code) {
+    // While access is enforced, a request without a key gets a 401 instead.
+    if (code.equals("not_allowed") && response.endpoint().key() == null) {
+      return SUPPLY_KEY + ". " + FIRST_KEY;
+    }
     if (response.status() != HttpURLConnection.HTTP_UNAUTHORIZED) {
       return "";
     }
     return response.endpoint().key() == null
-        ? "; supply a key with --api-key-file FILE or TIDEMARK_API_KEY"
+        ? SUPPLY_KEY
         : "; check the key in --api-key-file, TIDEMARK_API_KEY_FILE or TIDEMARK_API_KEY";
   }
 

@@ -1,6 +1,7 @@
 package io.tidemark.tools.access;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.tidemark.server.FakeNode;
 import io.tidemark.tools.CommandRun;
@@ -26,6 +27,15 @@ final class WhoamiCommandTest {
           """,
           CommandRun.run("whoami", "--endpoints", node.url()).out());
       assertEquals(CALLER, CommandRun.run("whoami", "--endpoints", node.url(), "-o", "json").out());
+    }
+  }
+
+  @Test
+  void anAnonymousCallerLearnsWhatStillNeedsAKey() {
+    String anonymous = "{\"tenant\":\"default\",\"access\":\"off\",\"permissions\":[]}";
+    try (FakeNode node = FakeNode.answering(200, anonymous)) {
+      String out = CommandRun.run("whoami", "--endpoints", node.url()).out();
+      assertTrue(out.contains("still need a key") && out.contains("tidemark access report"), out);
     }
   }
 }

@@ -79,4 +79,13 @@ final class CredentialsTest {
     assertEquals(
         "größer\ntmk_0123456789abcdef_(hidden)\nprompt: ", bytes.toString(StandardCharsets.UTF_8));
   }
+
+  @Test
+  void onlyACallerWithoutAKeyIsToldHowToGetTheFirst() {
+    Endpoint endpoint = Endpoint.parse("node:8080");
+    String body = "{\"code\":\"not_allowed\",\"detail\":\"no\"}";
+    String advice = new ApiResult.Response(endpoint, 403, body).why();
+    assertTrue(advice.contains("--api-key-file") && advice.contains("access report"), advice);
+    assertEquals("no", new ApiResult.Response(endpoint.withApiKey("a"), 403, body).why());
+  }
 }
