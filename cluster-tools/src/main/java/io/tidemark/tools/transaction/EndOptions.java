@@ -4,7 +4,6 @@ import io.tidemark.tools.client.ApiCall;
 import io.tidemark.tools.client.ClientOptions;
 import io.tidemark.tools.client.DryRunOption;
 import io.tidemark.tools.client.MayBeEmpty;
-import io.tidemark.tools.output.Fields;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -34,6 +33,6 @@ final class EndOptions {
   int end(CommandSpec spec, ClientOptions client, String action, Record body) {
     ApiCall call =
         ApiCall.idempotent("POST", dryRun.addTo(TransactionCommand.path(id) + "/" + action), body);
-    return Fields.print(spec, client, client.call(call));
+    return TransactionOutput.print(spec, client, client.call(call));
   }
 }

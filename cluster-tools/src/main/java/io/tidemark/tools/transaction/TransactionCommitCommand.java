@@ -3,7 +3,6 @@ package io.tidemark.tools.transaction;
 import io.tidemark.http.api.transaction.CommitRequest;
 import io.tidemark.tools.client.ApiCall;
 import io.tidemark.tools.client.ClientOptions;
-import io.tidemark.tools.output.Fields;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -37,6 +36,6 @@ final class TransactionCommitCommand implements Callable<Integer> {
   public Integer call() {
     CommitRequest body = new CommitRequest(afterRestore ? true : null, attempt.value());
     ApiCall call = ApiCall.idempotent("POST", TransactionCommand.path(id) + "/commit", body);
-    return Fields.print(spec, client, client.call(call));
+    return TransactionOutput.print(spec, client, client.call(call));
   }
 }

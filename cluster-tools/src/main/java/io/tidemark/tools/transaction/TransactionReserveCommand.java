@@ -8,7 +8,6 @@ import io.tidemark.tools.client.ApiCall;
 import io.tidemark.tools.client.ClientOptions;
 import io.tidemark.tools.client.MayBeEmpty;
 import io.tidemark.tools.ids.CorrectsOptions;
-import io.tidemark.tools.output.Fields;
 import java.util.List;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
@@ -93,7 +92,7 @@ final class TransactionReserveCommand implements Callable<Integer> {
         id == null
             ? ApiCall.mutation("POST", TransactionCommand.ALL, body)
             : ApiCall.idempotent("PUT", TransactionCommand.path(id), body);
-    return Fields.printWithWarnings(spec, client, client.call(call));
+    return TransactionOutput.print(spec, client, client.call(call));
   }
 
   private Reservation reservation(String text) {

@@ -2,7 +2,6 @@ package io.tidemark.tools.transaction;
 
 import io.tidemark.tools.client.ApiCall;
 import io.tidemark.tools.client.ClientOptions;
-import io.tidemark.tools.output.Fields;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -24,6 +23,7 @@ final class TransactionShowCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    return Fields.print(spec, client, client.call(ApiCall.get(TransactionCommand.path(id))));
+    return TransactionOutput.print(
+        spec, client, client.call(ApiCall.get(TransactionCommand.path(id))));
   }
 }

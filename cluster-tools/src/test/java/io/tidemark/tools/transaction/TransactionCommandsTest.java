@@ -170,4 +170,29 @@ final class TransactionCommandsTest {
       assertTrue(node.calls().get(2).contains("text/csv"), node.calls()::toString);
     }
   }
+
+  @Test
+  void theTableHasARowForEachReservationAndPlainKeepsItsField() {
+    String two =
+        """
+        {"id":"a","reserved":[{"namespace":"invoices","count":2,"ids":["I-1","I-2"],"period":"2026"},
+         {"namespace":"credits","count":1,"corrects":"I-0","corrects_namespace":"invoices"}]}
+        """;
+    try (FakeNode node = FakeNode.answering(200, two)) {
+      for (String action : List.of("reserve", "commit", "show", "void", "cancel")) {
+        assertEquals(
+            """
+            FIELD  VALUE
+            id     a
+
+            NAMESPACE  COUNT  NUMBER AT  PERIOD  DATE  SERIES  CORRECTS         IDS
+            invoices   2      -          2026    -     -       -                I-1 I-2
+            credits    1      -          -       -     -       I-0 in invoices  -
+            """,
+            run("tx", action, "a", "--endpoints", node.url()).out());
+      }
+      String plain = run("tx", "commit", "a", "-o", "plain", "--endpoints", node.url()).out();
+      assertTrue(plain.startsWith("id\ta\nreserved\t[{\"namespace\":\"invoices\""), plain);
+    }
+  }
 }

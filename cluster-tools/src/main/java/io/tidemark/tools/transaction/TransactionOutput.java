@@ -1,0 +1,59 @@
+package io.tidemark.tools.transaction;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.tidemark.http.api.transaction.Transaction;
+import io.tidemark.http.api.transaction.Transaction.ReservedNumbers;
+import io.tidemark.tools.client.ApiResult;
+import io.tidemark.tools.client.ClientOptions;
+import io.tidemark.tools.output.Columns;
+import io.tidemark.tools.output.CommandOutput;
+import io.tidemark.tools.output.Fields;
+import io.tidemark.tools.output.Pages;
+import java.util.List;
+import picocli.CommandLine.Model.CommandSpec;
+
+/** Prints a transaction. The table format has a row for each reservation, below the fields. */
+final class TransactionOutput {
+  private static final List<String> HEADER =
+      List.of("NAMESPACE", "COUNT", "NUMBER AT", "PERIOD", "DATE", "SERIES", "CORRECTS", "IDS");
+
+  private TransactionOutput() {}
+
+  /** Prints the transaction in a response, or else the error. Returns the exit code. */
+  static int print(CommandSpec spec, ClientOptions client, ApiResult result) {
+    if (client.output() != ClientOptions.Output.TABLE
+        || !(result instanceof ApiResult.Response response)
+        || !response.succeeded()) {
+      return Fields.printWithWarnings(spec, client, result);
+    }
+    ObjectNode fields = response.as(ObjectNode.class);
+    if (fields.path("reserved").isEmpty()) {
+      return Fields.printWithWarnings(spec, client, result);
+    }
+    List<List<String>> rows =
+        response.as(Transaction.class).reserved().stream().map(TransactionOutput::row).toList();
+    fields.remove("reserved");
+    int exitCode =
+        Fields.printWithWarnings(
+            spec,
+            client,
+            new ApiResult.Response(response.endpoint(), response.status(), fields.toString()));
+    CommandOutput.print(spec, "\n" + Columns.aligned(HEADER, rows));
+    return exitCode;
+  }
+
+  private static List<String> row(ReservedNumbers numbers) {
+    List<String> ids = numbers.ids();
+    return Pages.cells(
+        numbers.namespace(),
+        numbers.count(),
+        numbers.numberAt(),
+        numbers.period(),
+        numbers.date(),
+        numbers.series(),
+        numbers.correctsNamespace() == null
+            ? numbers.corrects()
+            : "%s in %s".formatted(numbers.corrects(), numbers.correctsNamespace()),
+        ids == null ? null : String.join(" ", ids));
+  }
+}
