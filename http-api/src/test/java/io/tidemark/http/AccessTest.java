@@ -130,6 +130,26 @@ final class AccessTest extends SharedServer {
   }
 
   @Test
+  void aReaderLooksUpTheRefsThatItCanExport() throws Exception {
+    server.node.keys.create("admin", TenantId.DEFAULT, grants(Role.ADMIN));
+    server.node.keys.create("shop", TenantId.DEFAULT, grants(Role.ISSUER));
+    server.node.keys.create("support", TenantId.DEFAULT, grants(Role.READER, "bills"));
+    server.node.keys.create("other", TenantId.DEFAULT, grants(Role.READER, "orders"));
+    String ref = "/v1/namespaces/bills/refs/ann";
+    send("PUT", "/v1/namespaces/bills", "admin", "{\"kind\":\"sequence\",\"mode\":\"gapless\"}");
+    send("POST", "/generate", "shop", "{\"namespace\":\"bills\",\"ref\":\"ann\"}");
+
+    assertEquals("1", send("GET", ref, "support", "").json().path("id").asText());
+    assertProblem(send("GET", ref, "other", ""), 403, "not_allowed");
+    assertProblem(send("POST", ref + "/cancel", "support", "{}"), 403, "not_allowed");
+    assertProblem(send("DELETE", ref, "support", ""), 403, "not_allowed");
+
+    assertEquals(200, send("DELETE", ref, "admin", "").status());
+    assertProblem(send("GET", ref, "support", ""), 404, "ref_not_found");
+    assertEquals(200, send("GET", ref, "shop", "").status());
+  }
+
+  @Test
   void aKeyIsValidOnlyForTheNamespacesOfItsGrants() throws Exception {
     server.node.keys.create("shop", TenantId.DEFAULT, grants(Role.ADMIN, "orders*"));
     assertEquals(201, send("PUT", "/v1/namespaces/orders", "shop", "{}").status());

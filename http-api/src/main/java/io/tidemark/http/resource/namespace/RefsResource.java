@@ -46,7 +46,7 @@ final class RefsResource {
   /** Get a document's ID and state. */
   @Get("/{name}/refs/{+ref}")
   @Cost(Cost.Size.SMALL)
-  @RequiresPermission(Permission.ISSUE)
+  @RequiresPermission(value = Permission.ISSUE, or = Permission.READ)
   @Parameter(
       name = "ref",
       in = ParameterIn.PATH,

@@ -216,7 +216,9 @@ public final class DocumentService {
 
   private Document find(View view, NamespaceRecord namespace, Caller caller, String ref) {
     var entry = Register.byRef(view, namespace, ref);
-    if (entry == null) {
+    // An erased ref still leads to its document, but only for callers who could request it again.
+    if (entry == null
+        || (entry.ref().isEmpty() && !caller.may(Permission.ISSUE, namespace.name()))) {
       throw notFound(namespace, ref);
     }
     return new DocumentPrinting(view, namespace, printing, caller).ofRef(ref, entry);
