@@ -30,6 +30,7 @@ public final class NodeConfigLoader {
           Setting.VARIABLE_PREFIX + "ENDPOINTS",
           Setting.VARIABLE_PREFIX + "HOME",
           Setting.VARIABLE_PREFIX + "JAVA_OPTS",
+          Setting.VARIABLE_PREFIX + "KAFKA_CA_CERTIFICATE",
           Setting.VARIABLE_PREFIX + "LOG",
           Setting.VARIABLE_PREFIX + "LOG_FORMAT",
           Setting.VARIABLE_PREFIX + "LOG_REQUESTS",
