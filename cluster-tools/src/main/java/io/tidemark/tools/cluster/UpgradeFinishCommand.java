@@ -46,8 +46,10 @@ final class UpgradeFinishCommand implements Callable<Integer> {
           case PLAIN -> String.valueOf(finished.featureLevel());
           case TABLE ->
               finished.previousLevel() == finished.featureLevel()
-                  ? "the upgrade was finished already; the feature level is %d"
-                      .formatted(finished.featureLevel())
+                  ? UpgradeCommand.awaitsThisVersion(finished.featureLevel())
+                      .orElse(
+                          "the upgrade was finished already; the feature level is %d"
+                              .formatted(finished.featureLevel()))
                   : "the upgrade is finished; the feature level rose from %d to %d"
                       .formatted(finished.previousLevel(), finished.featureLevel());
         });

@@ -65,8 +65,10 @@ final class UpgradeStatusCommand implements Callable<Integer> {
   private static List<String> summary(Upgrade upgrade) {
     if (!upgrade.rollbackPossible()) {
       return List.of(
-          "Feature level %d. The upgrade is finished, and a rollback is not possible."
-              .formatted(upgrade.featureLevel()));
+          UpgradeCommand.awaitsThisVersion(upgrade.featureLevel())
+              .orElse(
+                  "Feature level %d. The upgrade is finished, and a rollback is not possible."
+                      .formatted(upgrade.featureLevel())));
     }
     List<String> lines = new ArrayList<>();
     lines.add(

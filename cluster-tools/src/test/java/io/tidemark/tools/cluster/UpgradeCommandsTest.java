@@ -1,8 +1,10 @@
 package io.tidemark.tools.cluster;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.tidemark.core.value.FeatureLevel;
 import io.tidemark.server.FakeNode;
 import io.tidemark.tools.CommandRun;
 import java.util.List;
@@ -67,6 +69,29 @@ final class UpgradeCommandsTest {
           new CommandRun(0, "the upgrade is finished; the feature level rose from 5 to 6\n", ""),
           CommandRun.run("upgrade", "finish", "--yes", "--endpoints", node.url()));
       assertTrue(node.calls().getFirst().startsWith("POST /v1/cluster/upgrade/finish"));
+    }
+  }
+
+  @Test
+  void anUpgradeIsFinishedOnlyAtTheLevelOfThisVersion() {
+    for (String[] command :
+        List.of(new String[] {"status", "-o=table"}, new String[] {"finish", "--yes"})) {
+      String rolledBack = outputAt(FeatureLevel.LATEST - 1, command);
+      assertTrue(rolledBack.contains("No upgrade is in progress"), rolledBack);
+      assertFalse(rolledBack.contains("finished"), rolledBack);
+      assertTrue(outputAt(FeatureLevel.LATEST, command).contains("finished"));
+    }
+  }
+
+  private static String outputAt(int level, String[] command) {
+    String settled =
+        """
+        {"previous_level":%1$d,"feature_level":%1$d,"target_level":%1$d,"rollback_possible":false,
+         "obstacles":[],"members":[]}
+        """
+            .formatted(level);
+    try (FakeNode node = FakeNode.answering(200, settled)) {
+      return CommandRun.run("upgrade", command[0], command[1], "--endpoints", node.url()).out();
     }
   }
 }
