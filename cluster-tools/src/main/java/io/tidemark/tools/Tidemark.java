@@ -106,7 +106,9 @@ public final class Tidemark implements Runnable {
                 .build());
     // Not setHelpSectionMap, which would apply the groups to the subcommands too.
     top.getHelpSectionMap().put(UsageMessageSpec.SECTION_KEY_COMMAND_LIST, new CommandGroups());
-    return EmptyArguments.refuseIn(CommandSetup.configure(top));
+    CommonOptions.listApartIn(top);
+    CommandSetup.configure(top).setParameterExceptionHandler(WrongGuesses::report);
+    return EmptyArguments.refuseIn(top);
   }
 
   /**

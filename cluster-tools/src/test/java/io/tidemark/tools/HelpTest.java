@@ -5,11 +5,13 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import picocli.CommandLine;
 import picocli.CommandLine.HelpCommand;
+import picocli.CommandLine.Model.OptionSpec;
 
 /** Tests the help text of every command. */
 final class HelpTest {
@@ -81,9 +83,9 @@ final class HelpTest {
   void everyCommandIsFoundByItsName() {
     for (CommandLine command : all()) {
       String[] path = command.getCommandSpec().qualifiedName().split(" ", -1);
-      if (path.length == 2) {
-        assertEquals(command.getUsageMessage(), CommandRun.run(path[1], "--help").out(), path[1]);
-      }
+      String[] arguments = Arrays.copyOfRange(path, 1, path.length + 1);
+      arguments[path.length - 1] = "--help";
+      assertEquals(command.getUsageMessage(), CommandRun.run(arguments).out());
     }
   }
 
@@ -134,6 +136,32 @@ final class HelpTest {
       CommandRun help = CommandRun.run(arguments);
       assertEquals(0, help.exit(), help.err());
       assertTrue(help.out().startsWith("Usage: tidemark"), help.out());
+    }
+  }
+
+  @Test
+  void commonOptionsFollowACommandsOwn() {
+    String[] help = CommandRun.run("generate", "--help").out().split("\nCommon options:\n", -1);
+    assertTrue(help[0].contains("[COMMON OPTIONS]"), help[0]);
+    for (String common :
+        List.of("--endpoints", "--ca-certificate", "--api-key-file", "--tenant", "--output")) {
+      assertFalse(help[0].contains(common), help[0]);
+      assertTrue(help[1].contains(common), help[1]);
+    }
+    assertFalse(help[1].contains("--count"), help[1]);
+  }
+
+  @Test
+  void everyVisibleOptionIsListedOnce() {
+    for (CommandLine command : all()) {
+      String help = command.getUsageMessage(CommandLine.Help.Ansi.OFF).split("\nExamples?:", 2)[0];
+      for (OptionSpec option : command.getCommandSpec().options()) {
+        String row = "(  -\\w, | {6})%s([=\\[ ].*)?".formatted(option.longestName());
+        assertEquals(
+            option.hidden() ? 0 : 1,
+            help.lines().filter(line -> line.matches(row)).count(),
+            () -> option.longestName() + " in " + help);
+      }
     }
   }
 }

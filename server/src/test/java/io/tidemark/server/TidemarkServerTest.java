@@ -28,7 +28,7 @@ final class TidemarkServerTest {
   @Test
   void withoutACommandBothAreListed() {
     String err = usageError();
-    assertTrue(err.contains("  server ") && err.contains("  issuer "), err);
+    assertTrue(err.contains("Commands: server, issuer"), err);
   }
 
   @Test

@@ -6,7 +6,7 @@ import java.util.Locale;
 import java.util.Optional;
 
 /** Suggests the correct name for a misspelt one. */
-final class Spelling {
+public final class Spelling {
 
   /** The shortest prefix that counts as a match; shorter ones match too many names. */
   private static final int PREFIX_MIN = 4;
@@ -20,7 +20,7 @@ final class Spelling {
    *
    * @return empty if no name is close enough
    */
-  static Optional<String> closest(String typed, Collection<String> known) {
+  public static Optional<String> closest(String typed, Collection<String> known) {
     String section = typed.substring(0, typed.indexOf('.') + 1);
     String word = typed.substring(section.length());
     return known.stream()

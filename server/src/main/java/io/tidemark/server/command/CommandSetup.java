@@ -25,6 +25,7 @@ public final class CommandSetup {
   /** Adds help and error handling to a command and to the subcommands that it has so far. */
   public static CommandLine configure(CommandLine top) {
     top.setCaseInsensitiveEnumValuesAllowed(true)
+        .setParameterExceptionHandler((error, _) -> UsageErrors.report(error))
         .setExecutionExceptionHandler(CommandSetup::failed);
     top.setExecutionStrategy(CommandSetup::execute);
     addHelp(top);
