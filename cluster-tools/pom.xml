@@ -17,13 +17,14 @@
   </properties>
 
   <dependencies>
-    <dependency>
-      <groupId>io.tidemark</groupId>
-      <artifactId>tidemark-server</artifactId>
-    </dependency>
+    <!-- First on the class path: its classes are too old for an AOT cache, so every command looks them up. -->
     <dependency>
       <groupId>info.picocli</groupId>
       <artifactId>picocli</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.tidemark</groupId>
+      <artifactId>tidemark-server</artifactId>
     </dependency>
     <dependency>
       <groupId>com.fasterxml.jackson.core</groupId>
@@ -207,8 +208,10 @@
             </goals>
             <configuration>
               <target>
-                <!-- Deletes the AOT cache of the previous build. -->
-                <delete file="${project.build.directory}/tidemark/tidemark.aot"/>
+                <!-- Deletes the AOT caches of the previous build. -->
+                <delete>
+                  <fileset dir="${project.build.directory}/tidemark" includes="*.aot*"/>
+                </delete>
                 <!--
                   A reproducible build gives every jar the same timestamp, but the JVM uses size and
                    timestamp to check that an AOT cache matches its jars.

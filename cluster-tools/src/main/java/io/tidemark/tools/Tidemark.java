@@ -35,9 +35,12 @@ import io.tidemark.tools.ship.ShipCommand;
 import io.tidemark.tools.snapshot.SnapshotCommand;
 import io.tidemark.tools.tenant.TenantCommand;
 import io.tidemark.tools.transaction.TransactionCommand;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
+import java.util.concurrent.Callable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.HelpCommand;
@@ -80,24 +83,43 @@ public final class Tidemark implements Runnable {
 
   /** Returns the command with all subcommands. */
   static CommandLine commandLine(Member.Start start, Map<String, String> environment) {
-    return withSubcommands(NAMES, start, environment);
+    List<Object> all = new ArrayList<>();
+    NAMES.forEach(name -> all.add(subcommand(name, start, environment)));
+    return withSubcommands(all);
   }
 
   /**
-   * Returns the command with only the subcommand that the first argument names, or with all of them
+   * Returns the command with only the subcommand that the first arguments name, or with all of them
    * if necessary. Reading command annotations dominates the time of a short run.
    */
   static CommandLine commandLine(
       Member.Start start, Map<String, String> environment, String[] arguments) {
     String first = arguments.length == 0 ? "" : arguments[0];
-    boolean single = NAMES.contains(first) && !NEED_ALL_COMMANDS.contains(first);
-    return withSubcommands(single ? List.of(first) : NAMES, start, environment);
+    if (!NAMES.contains(first) || NEED_ALL_COMMANDS.contains(first)) {
+      return commandLine(start, environment);
+    }
+    Object command = subcommand(first, start, environment);
+    return withSubcommands(
+        List.of(arguments.length > 1 ? narrowed(command, arguments[1]) : command));
   }
 
-  private static CommandLine withSubcommands(
-      List<String> names, Member.Start start, Map<String, String> environment) {
+  /** Returns a group of commands with only the named one. Returns anything else as it is. */
+  private static Object narrowed(Object command, String name) {
+    Command group = command.getClass().getAnnotation(Command.class);
+    if (group == null || command instanceof Callable || command instanceof Runnable) {
+      return command;
+    }
+    for (Class<?> member : group.subcommands()) {
+      if (Objects.requireNonNull(member.getAnnotation(Command.class)).name().equals(name)) {
+        return new CommandLine(CommandSpec.create().name(group.name())).addSubcommand(member);
+      }
+    }
+    return command;
+  }
+
+  private static CommandLine withSubcommands(List<Object> subcommands) {
     CommandLine top = new CommandLine(new Tidemark());
-    names.forEach(name -> top.addSubcommand(subcommand(name, start, environment)));
+    subcommands.forEach(top::addSubcommand);
     top.getCommandSpec()
         .addOption(
             OptionSpec.builder("-V", "--version")

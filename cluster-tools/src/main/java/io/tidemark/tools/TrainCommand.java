@@ -26,7 +26,7 @@ import picocli.CommandLine.Command;
 
 /**
  * Runs a temporary cluster and exercises it, so that the JVM's ahead-of-time cache records the
- * classes that a server and a client load. Leaves no files behind.
+ * classes that a server loads. Leaves no files behind.
  */
 @Command(
     name = "train",

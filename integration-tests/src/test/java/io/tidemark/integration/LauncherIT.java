@@ -1,6 +1,7 @@
 package io.tidemark.integration;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
@@ -83,6 +84,37 @@ final class LauncherIT {
     assertEquals(1, finished.err().lines().count(), finished.err());
   }
 
+  @Test
+  void aCommandOfACopyStartsFromItsOwnCache() throws Exception {
+    Path copy = copy(DISTRIBUTION, directory.resolve("a copy"));
+
+    Finished finished = versionWith(copy, "-XX:AOTMode=on -XX:MaxRAM=128m -XX:+PrintFlagsFinal");
+
+    assertEquals(0, finished.exit(), finished.err());
+    assertTrue(finished.out().contains("a copy/client.aot"), finished.out());
+  }
+
+  @Test
+  void aCommandIgnoresADamagedOrStaleCacheInSilence() throws Exception {
+    Path copy = copy(DISTRIBUTION, directory.resolve("copy"));
+    Finished usual = run("version");
+    Files.delete(copy.resolve("client.aot"));
+    Files.writeString(copy.resolve("client.aot"), "damaged");
+
+    assertEquals(usual, run(copy, environment -> {}, "version"));
+
+    changeAJar(copy);
+
+    assertEquals(usual, run(copy, environment -> {}, "version"));
+    assertFalse(versionWith(copy, "-XX:+PrintFlagsFinal").out().contains("client.aot"));
+  }
+
+  private Finished versionWith(Path distribution, String jvmOptions)
+      throws IOException, InterruptedException {
+    return run(
+        distribution, environment -> environment.put("JDK_JAVA_OPTIONS", jvmOptions), "version");
+  }
+
   /** The JVM would run such code on any CPU, even one that lacks its instructions. */
   @Test
   void machineCodeIsNeitherInTheCacheNorLoadedFromIt() throws Exception {
@@ -120,10 +152,7 @@ final class LauncherIT {
   @Test
   void aStaleCacheIsKeptAndTheFixIsReported() throws Exception {
     Path copy = copy(DISTRIBUTION, directory.resolve("copy"));
-    try (Stream<Path> jars = Files.list(copy.resolve("lib"))) {
-      Path jar = jars.filter(Files::isRegularFile).findAny().orElseThrow();
-      Files.write(jar, new byte[] {0}, StandardOpenOption.APPEND);
-    }
+    changeAJar(copy);
 
     Finished finished = run(copy, environment -> {}, "server", "--help");
 
@@ -151,6 +180,13 @@ final class LauncherIT {
 
     assertTrue(finished.err().contains("the endpoint must be"), finished.err());
     assertTrue(Files.readString(log).contains(".S3Connector source: file:" + copy));
+  }
+
+  private static void changeAJar(Path copy) throws IOException {
+    try (Stream<Path> jars = Files.list(copy.resolve("lib"))) {
+      Path jar = jars.filter(Files::isRegularFile).findAny().orElseThrow();
+      Files.write(jar, new byte[] {0}, StandardOpenOption.APPEND);
+    }
   }
 
   /** Copies as {@code cp -r} does: every file gets a date of its own. */
