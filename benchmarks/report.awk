@@ -126,6 +126,7 @@ END {
       printf "\n## %s\n\n", group >md
       if (group == "raft") print "| contestant | Raft entries for a million IDs |\n| --- | ---: |" >md
       else if (group == "start") print "| contestant | milliseconds to the first ID of each | spread |\n| --- | ---: | ---: |" >md
+      else if (group == "commands") print "| command | CPU time in milliseconds | spread |\n| --- | ---: | ---: |" >md
       else if (group == "jmh") print "| benchmark | per second, all threads | spread |\n| --- | ---: | ---: |" >md
       else print "| contestant | per second | spread | p50 | p99 | errors | server CPU time | on disk before the response |\n| --- | ---: | ---: | ---: | ---: | ---: | ---: | --- |" >md
     }
@@ -133,7 +134,7 @@ END {
     errors = 0
     for (j = 1; j <= count[order[i]]; j++) errors += sample[order[i], 6, j]
     if (group == "raft") printf "| %s | %.3f |\n", key[2], rate >md
-    else if (group == "start") printf "| %s | %d | %.0f %% |\n", key[2], rate, spread(order[i]) >md
+    else if (group == "start" || group == "commands") printf "| %s | %d | %.0f %% |\n", key[2], rate, spread(order[i]) >md
     else if (group == "jmh") printf "| %s | %.1f million | %.0f %% |\n", key[2], rate / 1e6, spread(order[i]) >md
     else printf "| %s | %.0f | %.0f %% | %s | %s | %d | %s | %s |\n", key[2], rate, spread(order[i]), shown(4, 1000, " ms"), shown(5, 1000, " ms"), errors,  shown(7, 1, " us"), durability(key[2]) >md
     printf "%s{\"group\":\"%s\",\"contestant\":\"%s\",\"value\":%.3f,\"spread_percent\":%.1f,\"p50_micros\":%d,\"p99_micros\":%d,\"errors\":%d,\"cpu_micros\":%.2f}", (i > 1 ? ",\n" : ""), group, key[2], rate, spread(order[i]), median(order[i], 4), median(order[i], 5), errors, median(order[i], 7) >json
@@ -204,6 +205,11 @@ END {
   compare_encrypted("bytes per document, encrypted to clear", "snapshot and checkpoint per document, bytes", "")
   compare("monotonic in the first 15 seconds to the version before, 9 callers", "cold\tmonotonic for 15 s, 9 callers", "cold\tmonotonic for 15 s, 9 callers, before", 3, "")
   compare("the same, 64 callers", "cold\tmonotonic for 15 s, 64 callers", "cold\tmonotonic for 15 s, 64 callers, before", 3, "")
+  split("generate,namespace list,cluster status", command_rows, ",")
+  for (i = 1; i <= 3; i++) {
+    of = command_rows[i]
+    compare("CPU time of " of " to the version before", "commands\t" of, "commands\t" of ", before", 3, "0.6 or less of 1.2.0's")
+  }
   compare("uuid7 in the first 5 seconds to later", "warm-up\tuuid7, the first 5 seconds", "warm-up\tuuid7, later", 3, "0.5 or more")
   compare("uuid7, an issuer to a voter", "issuers\tissuer, uuid7", "issuers\tvoter, uuid7", 3, "about 1")
   compare("sequence, an issuer to a voter", "issuers\tissuer, sequence", "issuers\tvoter, sequence", 3, "about 1")
