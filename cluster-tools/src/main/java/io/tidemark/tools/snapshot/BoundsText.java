@@ -42,8 +42,10 @@ record BoundsText(RestorePlan plan, RestoreForecast forecast, @Nullable ApiKeyTe
         .raised()
         .forEach(
             (name, values) ->
-                lines.add("RAISED             %s by %d values".formatted(name, values)));
-    forecast.held().forEach(name -> lines.add("HELD               " + name));
+                lines.add(
+                    "RAISED             %s by %d values"
+                        .formatted(forecast.describe(name), values)));
+    forecast.held().forEach(name -> lines.add("HELD               " + forecast.describe(name)));
     forecast.unused().forEach(name -> lines.add("UNUSED             " + name));
     lines.add("SNOWFLAKES FROM    " + plan.snowflakesFrom());
   }

@@ -15,6 +15,9 @@ import io.tidemark.core.ReplicatedState;
 import io.tidemark.core.access.AccessCommand;
 import io.tidemark.core.access.AccessRecord;
 import io.tidemark.core.access.ApiKeyRecord;
+import io.tidemark.core.access.DeletedTenant;
+import io.tidemark.core.access.TenantLimits;
+import io.tidemark.core.access.TenantRecord;
 import io.tidemark.core.archive.ArchiveCommand;
 import io.tidemark.core.archive.ArchiveMode;
 import io.tidemark.core.archive.ArchiveRules;
@@ -128,10 +131,13 @@ final class SnapshotRestoreCommandTest {
   }
 
   private static void apply(MemoryStore store, int index, Command command) {
+    apply(store, index, TenantId.DEFAULT, command);
+  }
+
+  private static void apply(MemoryStore store, int index, TenantId tenant, Command command) {
     IncarnationNumber number = index == 1 ? IncarnationNumber.NONE : new IncarnationNumber(1);
     Envelope envelope =
-        new Envelope(
-            NODE, number, System.currentTimeMillis(), index, TenantId.DEFAULT, "", "", 1, command);
+        new Envelope(NODE, number, System.currentTimeMillis(), index, tenant, "", "", 1, command);
     store.writeOnly(
         tables ->
             ReplicatedState.apply(tables, new LogPosition(1, index), new Entry(List.of(envelope))));
@@ -392,6 +398,49 @@ final class SnapshotRestoreCommandTest {
                 : word.replace(home.resolve("n2").toString(), home.resolve("other").toString()));
     JsonNode other = json(CommandRun.run(words.subList(1, words.size()).toArray(String[]::new)));
     assertNotEquals(first.path("cluster_id"), other.path("cluster_id"));
+  }
+
+  @Test
+  void deletedSequencesAreNamedUnlessTheirTenantIsBeingPurged() throws Exception {
+    Path backup = backup(false);
+    try (MemoryStore store = new MemoryStore()) {
+      SnapshotFile.load(backup, store);
+      addDeletedTenant(store, 10, "gone", false);
+      addDeletedTenant(store, 12, "held", false);
+      addDeletedTenant(store, 14, "purged", true);
+      store.read(view -> SnapshotFile.write(view, backup));
+    }
+
+    CommandRun run = restore(backup, "--hold", "held/invoices");
+
+    assertEquals("[\"held/invoices\"]", json(run).path("held").toString());
+    assertTrue(run.err().contains("gone/invoices (deleted) by 5"), run.err());
+    assertFalse(run.err().contains("matches no sequence"), run.err());
+    assertFalse(run.err().contains("purged"), run.err());
+  }
+
+  /** Adds a deleted tenant with the tombstone of a gapless sequence. That takes two log entries. */
+  private static void addDeletedTenant(MemoryStore store, int index, String name, boolean purged) {
+    TenantId tenant = new TenantId(name);
+    TenantRecord record = new TenantRecord(tenant, TenantLimits.NONE, 0, 0, 0, 0);
+    NamespaceName invoices = new NamespaceName("invoices");
+    NamespaceRule rule = NamespaceRule.of(SequenceRule.DEFAULT.withMode(SequenceMode.GAPLESS));
+    store.writeOnly(tables -> tables.table(TenantRecord.TABLE).put(tenant, record));
+    apply(
+        store,
+        index,
+        tenant,
+        new NamespaceCommand.PutNamespace(invoices, rule, Precondition.none(), false));
+    apply(
+        store,
+        index + 1,
+        tenant,
+        new NamespaceCommand.DeleteNamespace(invoices, Precondition.none()));
+    store.writeOnly(
+        tables -> {
+          tables.table(TenantRecord.TABLE).delete(tenant);
+          tables.table(DeletedTenant.TABLE).put(tenant, new DeletedTenant(record, 0, purged, 0));
+        });
   }
 
   @Test

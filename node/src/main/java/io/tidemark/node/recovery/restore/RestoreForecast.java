@@ -1,5 +1,6 @@
 package io.tidemark.node.recovery.restore;
 
+import io.tidemark.core.access.DeletedTenant;
 import io.tidemark.core.namespace.NamespacePattern;
 import io.tidemark.core.namespace.NamespaceRecord;
 import io.tidemark.core.namespace.RestoreHistory;
@@ -14,6 +15,7 @@ import io.tidemark.core.value.TenantId;
 import io.tidemark.store.MemoryStore;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -26,14 +28,19 @@ import java.util.function.Consumer;
  * @param held the namespaces that will be on hold, including those that an earlier restore held
  * @param raised how many values each namespace with its own bound skips
  * @param unused the sequences whose rule could still change after the backup
+ * @param deleted the sequences that are deleted, or whose tenant is
  * @param warnings likely mistakes, each with a remedy
  */
 public record RestoreForecast(
-    List<String> held, Map<String, Long> raised, List<String> unused, List<String> warnings) {
+    List<String> held,
+    Map<String, Long> raised,
+    List<String> unused,
+    Set<String> deleted,
+    List<String> warnings) {
 
   /** The tables of the backup that a forecast needs. */
   public static final Set<TableId<?, ?>> TABLES =
-      Set.of(NamespaceRecord.TABLE, RestoreHistory.TABLE, ResumeRecord.TABLE);
+      Set.of(NamespaceRecord.TABLE, RestoreHistory.TABLE, ResumeRecord.TABLE, DeletedTenant.TABLE);
 
   /** A warning is due if a restore skips more than one in this many values of a gapless line. */
   private static final int SHARE = 10;
@@ -63,12 +70,15 @@ public record RestoreForecast(
     Map<String, Long> raised = new LinkedHashMap<>();
     List<String> unused = new ArrayList<>();
     List<String> warnings = new ArrayList<>();
+    Set<String> deleted = new HashSet<>();
     List<String> gaps = new ArrayList<>();
     for (NamespaceRecord stored : sequences) {
       NamespaceRecord namespace = stored.restored();
       NamespaceKey key = namespace.key();
       String name = nameOf(key);
-      if (!stored.isFrozen()) {
+      if (stored.deleted()) {
+        deleted.add(name);
+      } else if (!stored.isFrozen()) {
         unused.add(name);
       }
       if (RestoreHistory.isHeld(tables, namespace)) {
@@ -79,19 +89,20 @@ public record RestoreForecast(
       if (plan.namespaces().bounds().stream().anyMatch(bound -> bound.pattern().matches(key))) {
         raised.put(name, skipped);
       }
+      String shown = marked(name, stored.deleted());
       SequenceRule rule = namespace.sequenceAt(namespace.templateVersion()).bounded();
       long values = rule.remainingFrom(rule.start());
       if (namespace.isGapless() && skipped > values / SHARE) {
         warnings.add(
             "the restore uses up %d of the %d values of each line of the gapless sequence %s; to continue it without a gap, restore with --hold %s, or give it a lower bound with --raise-namespace %s=N"
-                .formatted(Math.min(skipped, values), values, name, name, name));
+                .formatted(Math.min(skipped, values), values, shown, name, name));
       } else if (namespace.isGapless() && skipped > 0) {
-        gaps.add("%s by %d".formatted(name, skipped));
+        gaps.add("%s by %d".formatted(shown, skipped));
       } else if (!namespace.isGapless()
           && plan.namespaces().holds().stream().anyMatch(hold -> hold.matches(key))) {
         warnings.add(
             "--hold matches %s, which is not gapless and can't be held; it is raised by %d values"
-                .formatted(name, skipped));
+                .formatted(shown, skipped));
       }
     }
     if (!gaps.isEmpty()) {
@@ -108,7 +119,17 @@ public record RestoreForecast(
         List.copyOf(held),
         Collections.unmodifiableMap(raised),
         List.copyOf(unused),
+        Set.copyOf(deleted),
         List.copyOf(warnings));
+  }
+
+  /** Returns a sequence's name for people to read, with a note if the sequence is deleted. */
+  public String describe(String name) {
+    return marked(name, deleted.contains(name));
+  }
+
+  private static String marked(String name, boolean deleted) {
+    return deleted ? name + " (deleted)" : name;
   }
 
   /** Returns the sequences that a restore can hold. */
@@ -125,15 +146,15 @@ public record RestoreForecast(
         : key.tenant().value() + "/" + key.name().value();
   }
 
-  /** Returns the sequences that are not deleted. */
+  /**
+   * Returns the sequences that can issue again. A deleted one comes back with its raised mark,
+   * unless its tenant is being purged.
+   */
   private static List<NamespaceRecord> sequences(View view) {
     List<NamespaceRecord> sequences = new ArrayList<>();
     view.table(NamespaceRecord.TABLE)
-        .scanAll(
-            (_, namespace) ->
-                namespace.deleted()
-                    || namespace.rule().sequence() == null
-                    || sequences.add(namespace));
+        .scanAll((_, namespace) -> namespace.rule().sequence() == null || sequences.add(namespace));
+    sequences.removeIf(namespace -> DeletedTenant.isPermanent(view, namespace.tenant()));
     return sequences;
   }
 
