@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -42,6 +43,9 @@ final class IrreversibleChangesTest extends RegisterServer {
     JsonNode made = send(method, path, body);
     assertFalse(made.has("dry_run"));
     assertEquals(fields(tried, "irreversible"), fields(made, "irreversible"));
+    for (String field : List.of("state", "reason", "cancelled_by")) {
+      assertEquals(made.path(field), tried.path(field), field);
+    }
     assertNotEquals(before, server.get(shownAt, asRoot).json());
     return tried;
   }
@@ -54,7 +58,8 @@ final class IrreversibleChangesTest extends RegisterServer {
     String path = "/v1/namespaces/a/";
 
     assertTriedAndMade("POST", path + "refs/r1/cancel", "{}", path + "documents");
-    assertTriedAndMade("POST", path + "documents/cancel", "{'id':'A-2'}", path + "documents");
+    assertTriedAndMade(
+        "POST", path + "documents/cancel", "{'id':'A-2','reason':'typo'}", path + "documents");
     assertTriedAndMade("DELETE", path + "refs/r1", "", path + "documents");
   }
 

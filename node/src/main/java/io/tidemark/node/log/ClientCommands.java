@@ -1,5 +1,6 @@
 package io.tidemark.node.log;
 
+import io.tidemark.core.ReplicatedState;
 import io.tidemark.core.access.AccessCommand;
 import io.tidemark.core.command.Command;
 import io.tidemark.core.command.Entry;
@@ -10,6 +11,8 @@ import io.tidemark.core.compensation.CompensationCommand;
 import io.tidemark.core.document.IdempotentCommand;
 import io.tidemark.core.lease.LeaseCommand;
 import io.tidemark.core.line.LineCommand;
+import io.tidemark.core.state.Tables;
+import io.tidemark.core.state.View;
 import io.tidemark.core.tenant.TenantCommand;
 import io.tidemark.core.transaction.TransactionCommand;
 import io.tidemark.core.value.IncarnationNumber;
@@ -18,6 +21,7 @@ import io.tidemark.node.service.request.Problem;
 import io.tidemark.node.service.request.ProblemException;
 import io.tidemark.node.service.request.RequestContext;
 import io.tidemark.node.service.request.RunningRequest;
+import io.tidemark.store.ScratchTables;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.locks.LockSupport;
@@ -116,11 +120,34 @@ public final class ClientCommands {
    */
   public <O extends Outcome> O dryRun(RequestContext context, Command command, Class<O> expected) {
     requireReady();
-    Outcome outcome = tryLocally(context, command).getFirst().outcome();
+    return expected.cast(accepted(tryLocally(context, command)));
+  }
+
+  /**
+   * Returns what a query would find after a command, without proposing it. This is the dry run of a
+   * change whose response is read from the state.
+   */
+  public <T> T readAfterDryRun(
+      RequestContext context, Command command, ClusterState state, Function<View, T> query) {
+    requireReady();
+    Entry entry = proposer.entryOf(command, context);
+    return state.readLocal(
+        view -> {
+          Tables scratch = new ScratchTables(view);
+          LogPosition last = view.cluster().applied();
+          accepted(
+              ReplicatedState.apply(
+                  scratch, new LogPosition(last.term(), last.index() + 1), entry));
+          return query.apply(scratch);
+        });
+  }
+
+  private static Outcome accepted(List<Reply> replies) {
+    Outcome outcome = replies.getFirst().outcome();
     if (outcome instanceof Outcome.Rejected rejected) {
       throw ProblemException.of(rejected);
     }
-    return expected.cast(outcome);
+    return outcome;
   }
 
   private <O extends Outcome> Committed<O> execute(

@@ -147,14 +147,18 @@ public final class DocumentService {
                 entry.range().valueAt(found.index()),
                 reason)
             : new RegisterCommand.CancelId(name, found.id(), reason);
-    return afterCommit(
-        commands.untilDecided(context, command, RegisterOutcome.Amended.class).position(),
+    Function<View, Document> query =
         view ->
             byId(
                 view,
                 StoredNamespaces.require(view, context.tenant(), name),
                 context.caller(),
-                found.id()));
+                found.id());
+    return context.dryRun()
+        ? commands.readAfterDryRun(context, command, state, query)
+        : afterCommit(
+            commands.untilDecided(context, command, RegisterOutcome.Amended.class).position(),
+            query);
   }
 
   /** Reads a document once its change is applied, so that none of its corrections is missing. */
