@@ -90,6 +90,23 @@ final class OverwriteTest extends RegisterServer {
   }
 
   @Test
+  void anImportedCancellationCanBeMadeFinalInClosedBooks() throws Exception {
+    ok(importRows("a", WRONG));
+    ok(server.patch(PATH, json("{'closed_through':'2025-03-31'}")));
+    JsonNode before = ok(server.get(PATH + "/documents"));
+
+    ok(cancel("a", "2025-1", "refunded"));
+
+    assertEquals(before, ok(server.get(PATH + "/documents")));
+    assertEquals(
+        "invalid_row",
+        importRows("a", "{'id':'2025-1','state':'issued'}", "dry_run")
+            .json()
+            .at("/errors/0/code")
+            .asText());
+  }
+
+  @Test
   void theRowsOfATransactionMustAgreeOnItsReason() throws Exception {
     ok(open("t", "{'namespace':'a','count':2}"));
     ok(commit("t"));

@@ -68,7 +68,12 @@ final class IdempotencyEncoding {
                   f.field(OutcomeEncoding.OUTCOME, IdempotencyRecord::outcome)));
 
   private static final Codec<Cancellation> CANCELLATION =
-      inline(f -> new Cancellation(f.number(Cancellation::millis), f.text(Cancellation::by)));
+      inline(
+          f ->
+              new Cancellation(
+                  f.number(Cancellation::millis),
+                  f.text(Cancellation::by),
+                  f.optional(Codec.FLAG, Cancellation::confirmed, false)));
 
   private static final Codec<RegisterEntry> ENTRY =
       array(

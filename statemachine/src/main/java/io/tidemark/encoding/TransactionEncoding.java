@@ -210,7 +210,12 @@ final class TransactionEncoding {
         f.optional(EnumEncoding.ORIGIN, row -> row.opening().origin(), Origin.impliedBy(items));
     Opening opening = new Opening(ref, openedMillis, origin);
     Ending ending =
-        new Ending(endedMillis, reason, by, f.ifPresent(COMMIT, row -> row.ending().commit()));
+        new Ending(
+            endedMillis,
+            reason,
+            by,
+            f.ifPresent(COMMIT, row -> row.ending().commit()),
+            f.optional(Codec.FLAG, row -> row.ending().confirmed(), false));
     return new TransactionRecord(id, state, items, opening, endMillis, ending, saga, scopes);
   }
 }

@@ -337,6 +337,32 @@ final class RegisterSamples {
                 new RegisterEntry(
                     1, "", "", "key:k1", 41, "returned", new Cancellation(10, "key:k2")))),
         new Extended<>(
+            "confirmed",
+            IdempotencyEncoding.REFS,
+            new RefRecord(
+                "order-17",
+                LABEL,
+                PERIOD,
+                347,
+                9,
+                5,
+                DocumentDetails.NONE,
+                new RegisterEntry(
+                    1, "", "t-1", "key:k1", 41, "returned", new Cancellation(9, "key:k1", true)))),
+        new Extended<>(
+            "confirmed",
+            TransactionEncoding.TRANSACTIONS,
+            new TransactionRecord(
+                "t-1",
+                TransactionState.CANCELLED,
+                List.of(item),
+                new Opening("", 6, TransactionRecord.Origin.IMPORTED),
+                7,
+                new Ending(
+                    6, "returned", "key:k1", new TransactionRecord.Commit(6, "key:k1"), true),
+                "",
+                List.of())),
+        new Extended<>(
             "with-details",
             TransactionEncoding.GAPS,
             new GapRecord(

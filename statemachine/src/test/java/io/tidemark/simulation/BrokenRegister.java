@@ -3,9 +3,11 @@ package io.tidemark.simulation;
 import io.tidemark.core.command.Command;
 import io.tidemark.core.command.Entry;
 import io.tidemark.core.command.Reply;
+import io.tidemark.core.document.Cancellation;
 import io.tidemark.core.document.Corrections;
 import io.tidemark.core.document.IdempotentCommand;
 import io.tidemark.core.document.RefKey;
+import io.tidemark.core.document.RefRecord;
 import io.tidemark.core.line.LineCommand;
 import io.tidemark.core.line.LineKey;
 import io.tidemark.core.line.LineRecord;
@@ -14,6 +16,7 @@ import io.tidemark.core.namespace.FormerRetention;
 import io.tidemark.core.namespace.NamespaceCommand;
 import io.tidemark.core.namespace.NamespaceRecord;
 import io.tidemark.core.namespace.ResumeRecord;
+import io.tidemark.core.register.RegisterCommand;
 import io.tidemark.core.state.Table;
 import io.tidemark.core.state.Tables;
 import io.tidemark.core.value.NamespaceKey;
@@ -87,6 +90,27 @@ final class BrokenRegister {
                         row.pastUse())));
         List<Reply> replies = Decider.REAL.apply(tables, position, entry);
         closed.forEach(namespaces::put);
+        return replies;
+      };
+
+  /** Stores nothing when a document that is already cancelled is cancelled again. */
+  static final Decider FORGETS_CONFIRMATIONS =
+      (tables, position, entry) -> {
+        Table<RefKey, RefRecord> refs = tables.table(RefRecord.TABLE);
+        Map<RefKey, RefRecord> cancelled = new TreeMap<>();
+        if (entry.envelopes().stream()
+            .noneMatch(each -> each.command() instanceof RegisterCommand.Import)) {
+          refs.scanAll((key, row) -> !row.isCancelled() || cancelled.put(key, row) == null);
+        }
+        List<Reply> replies = Decider.REAL.apply(tables, position, entry);
+        cancelled.forEach(
+            (key, before) -> {
+              RefRecord after = refs.get(key);
+              Cancellation cancellation = after == null ? null : after.entry().cancellation();
+              if (cancellation != null && cancellation.confirmed()) {
+                refs.put(key, before);
+              }
+            });
         return replies;
       };
 

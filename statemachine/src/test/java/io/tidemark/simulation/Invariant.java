@@ -69,6 +69,8 @@ enum Invariant {
   HELD_UNTIL_RESUMED,
   /** On a chronological line, a new number is dated no earlier than any before it. */
   DATES_IN_ORDER,
+  /** An overwrite reverses only an imported cancellation that no client has requested since. */
+  CANCELLATION_FINAL,
   /** No new document gets a date that its node chose and that has ended since. */
   DATE_NOT_ENDED,
   /** No document of a closed day is added or cancelled, except by an import during a hold. */

@@ -93,6 +93,8 @@ enum Mutant {
   HOLD_IGNORED(BrokenRegister.IGNORES_HOLDS, Invariant.HELD_UNTIL_RESUMED),
   /** See {@link BrokenRegister#IGNORES_DATES}. */
   DATE_IGNORED(BrokenRegister.IGNORES_DATES, Invariant.DATES_IN_ORDER),
+  /** See {@link BrokenRegister#FORGETS_CONFIRMATIONS}. */
+  CONFIRMATION_FORGOTTEN(BrokenRegister.FORGETS_CONFIRMATIONS, Invariant.CANCELLATION_FINAL),
   /** See {@link DateEnds#IGNORED}. */
   DATE_END_IGNORED(DateEnds.IGNORED, Invariant.DATE_NOT_ENDED),
   /** See {@link BrokenRegister#IGNORES_CLOSING}. */

@@ -267,6 +267,7 @@ final class RegisterLedger {
     }
     documents.put(ref, new Document(known.number(), known.issuedMillis(), true));
     closings.changed(ref.namespace(), ref.hash(), known.cancelled());
+    confirmed(ref);
     coverage.saw(Happening.REF_CANCELLED);
   }
 
@@ -285,7 +286,14 @@ final class RegisterLedger {
     }
     documents.put(ref, new Document(known.number(), known.issuedMillis(), true));
     closings.changed(namespace, ref.hash(), known.cancelled());
+    confirmed(ref);
     coverage.saw(Happening.CANCELLED_BY_ID);
+  }
+
+  private void confirmed(Ref ref) {
+    if (featureLevel >= FeatureLevel.CONFIRMED_CANCELLATIONS && importedAsCancelled.remove(ref)) {
+      coverage.saw(Happening.IMPORTED_CANCELLATION_CONFIRMED);
+    }
   }
 
   private void imported(
@@ -339,7 +347,8 @@ final class RegisterLedger {
 
   private void reinstated(Ref ref, Document known, RegisterCommand.Import command) {
     if (!command.overwrite() || !importedAsCancelled.remove(ref)) {
-      throw changed(command, known);
+      throw new InvariantViolation(
+          Invariant.CANCELLATION_FINAL, "%s reinstated %s".formatted(command, known));
     }
     documents.put(ref, new Document(known.number(), known.issuedMillis(), false));
     closings.changed(ref.namespace(), ref.hash(), false);

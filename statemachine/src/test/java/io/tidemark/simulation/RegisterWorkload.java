@@ -178,8 +178,13 @@ final class RegisterWorkload {
         : null;
   }
 
+  /** Often cancels a document of the last import, which an overwrite may then try to reinstate. */
   private Command cancel(RegisterNamespace namespace) {
-    String ref = ref(chance.between(1, namespace.isGapless() ? REFS : 3));
+    List<ImportRow> last = lastImports.get(namespace);
+    String ref =
+        last != null && chance.percent(50)
+            ? chance.oneOf(last).ref()
+            : ref(chance.between(1, namespace.isGapless() ? REFS : 3));
     return new IdempotentCommand.CancelRef(namespace.id(), RefKey.hashOf(ref), "sent back");
   }
 

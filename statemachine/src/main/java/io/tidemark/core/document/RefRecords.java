@@ -18,6 +18,7 @@ import io.tidemark.core.value.IdRange;
 import io.tidemark.core.value.RequestHash;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** Writes and finds {@link RefRecord}s, and keeps their indexes in step. */
@@ -114,13 +115,20 @@ public final class RefRecords {
     return added;
   }
 
-  /** Marks a document as cancelled, and records its values as a gap. Returns what was stored. */
+  /**
+   * Cancels a document for good, and records its values as a gap. An earlier cancellation keeps its
+   * time and reason. Returns what was stored.
+   */
   public static RefRecord cancel(
       Transition transition, NamespaceRecord namespace, RefKey key, String reason, String by) {
+    RefRecord known = stored(transition.view(), key);
+    if (known.isCancelled()) {
+      return confirmCancellation(transition, namespace, key);
+    }
     long millis = transition.replicatedTimeMillis();
     if (transition.featureLevel() >= FeatureLevel.IMPORT_OVERWRITES) {
       // Only a cancellation that came with an import has the time of its document.
-      millis = Math.max(millis, stored(transition.view(), key).boundMillis() + 1);
+      millis = Math.max(millis, known.boundMillis() + 1);
     }
     return cancelAt(transition, namespace, key, reason, new Cancellation(millis, by));
   }
@@ -134,6 +142,39 @@ public final class RefRecords {
         key,
         reason,
         new Cancellation(transition.replicatedTimeMillis(), by));
+  }
+
+  /** Makes the cancellation of a cancelled document final. Returns what is stored. */
+  public static RefRecord confirmCancellation(
+      Transition transition, NamespaceRecord namespace, RefKey key) {
+    RefRecord known = stored(transition.view(), key);
+    if (transition.featureLevel() < FeatureLevel.CONFIRMED_CANCELLATIONS
+        || namespace.rule().sequence() == null) {
+      return known;
+    }
+    RegisterEntry entry = known.entry();
+    Cancellation when =
+        entry.cancellation() != null
+            ? entry.cancellation()
+            : cancellationOfGap(
+                transition.view(),
+                new RangeKey(lineOf(transition.view(), namespace, known), known.value()));
+    if (when == null || !when.isReversible(known.boundMillis(), entry.by())) {
+      return known;
+    }
+    RefRecord confirmed =
+        known.withEntry(
+            entry.cancelled(
+                Objects.requireNonNull(entry.cancelReason()),
+                new Cancellation(when.millis(), when.by(), true)));
+    transition.put(RefRecord.TABLE, key, confirmed);
+    return confirmed;
+  }
+
+  /** Returns a cancellation below feature level 7, which only the gap recorded, or null. */
+  public static @Nullable Cancellation cancellationOfGap(View view, RangeKey first) {
+    GapRecord gap = view.table(GapRecord.TABLE).get(first);
+    return gap == null ? null : new Cancellation(gap.timeMillis(), gap.by());
   }
 
   /** Reverses the cancellation of a sequence's document, and deletes its gap. */
@@ -151,9 +192,6 @@ public final class RefRecords {
       String reason,
       Cancellation cancellation) {
     RefRecord known = stored(transition.view(), key);
-    if (known.isCancelled()) {
-      return known;
-    }
     Cancellation when = transition.featureLevel() < FeatureLevel.CANCEL_BY_ID ? null : cancellation;
     RefRecord cancelled = known.withEntry(known.entry().cancelled(reason, when));
     transition.put(RefRecord.TABLE, key, cancelled);

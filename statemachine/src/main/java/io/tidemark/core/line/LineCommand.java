@@ -121,6 +121,11 @@ public sealed interface LineCommand extends Command {
     /** The maximum length of a reason. */
     public static final int REASON_LENGTH_MAX = 255;
 
+    /** Returns whether it is a Redis {@code SET}, which applications may send in a loop. */
+    public boolean isRedisSet() {
+      return cause == GapRecord.Cause.RAISED && reason.equals(GapRecord.REDIS_SET_REASON);
+    }
+
     @Override
     public int featureLevel() {
       return FeatureLevel.REGISTER;

@@ -121,8 +121,7 @@ public final class SkipRules {
     }
     // Applications may send SET in a loop. An operator must always be able to move a mark.
     if (transition.featureLevel() >= FeatureLevel.LIMITED_SET_GAPS
-        && command.cause() == GapRecord.Cause.RAISED
-        && command.reason().equals(GapRecord.REDIS_SET_REASON)
+        && command.isRedisSet()
         && GapLimit.hasTooManyGaps(transition)) {
       return Rejected.of(
           RejectionReason.LIMIT_REACHED,

@@ -69,6 +69,9 @@ final class CancelRules {
       long value,
       String reason) {
     if (known.cancelled()) {
+      if (known.key() != null) {
+        RefRecords.confirmCancellation(transition, namespace, known.key());
+      }
       return new RegisterOutcome.Amended(true);
     }
     if (ClosedBooks.covers(

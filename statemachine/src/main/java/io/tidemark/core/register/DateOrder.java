@@ -7,26 +7,35 @@ import io.tidemark.core.line.LineRecord;
 import io.tidemark.core.line.RangeKey;
 import io.tidemark.core.namespace.NamespaceRecord;
 import io.tidemark.core.namespace.SequenceRule;
+import io.tidemark.core.state.AgeRecord;
 import io.tidemark.core.state.TableId;
 import io.tidemark.core.state.Transition;
 import io.tidemark.core.state.View;
+import io.tidemark.core.transaction.TransactionItem;
 import io.tidemark.core.transaction.TransactionOfValues;
+import io.tidemark.core.transaction.TransactionRecord;
+import io.tidemark.core.transaction.TransactionState;
 import io.tidemark.core.value.DocumentDetails;
+import io.tidemark.core.value.FeatureLevel;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Keeps an overwritten date between those of its neighbours on a chronological line.
  *
+ * <p>A number counts if it has a date, and belongs to a document or to an undecided transaction.
+ * The numbers of voided and expired transactions don't count. Below {@link
+ * FeatureLevel#UNDECIDED_DATES}, exactly the documents count, with or without a date.
+ *
  * @param series as in the documents of the line
  */
-record DateOrder(View view, NamespaceRecord namespace, LineKey line, String series) {
+record DateOrder(
+    View view, NamespaceRecord namespace, LineKey line, String series, int featureLevel) {
 
-  /** Bounds the search for a neighbour among voided and expired numbers. */
+  /** Bounds the search for a neighbour among numbers that don't count. */
   private static final int SKIPPED_MAX = 100;
-
-  private record Neighbour(long value, Document document) {}
 
   /**
    * Returns the date of a neighbour with which a day would be out of order.
@@ -34,17 +43,19 @@ record DateOrder(View view, NamespaceRecord namespace, LineKey line, String seri
    * @param rows the whole import, whose dates count in place of the recorded ones
    */
   Optional<String> contradiction(long value, String day, List<ImportRow> rows) {
-    return neighbour(value, -1)
-        .map(before -> dayOf(before, rows))
+    return dayOfNeighbour(value, -1, rows)
         .filter(before -> before.compareTo(day) > 0)
         .or(
             () ->
-                neighbour(value, 1)
-                    .map(after -> dayOf(after, rows))
+                dayOfNeighbour(value, 1, rows)
                     .filter(after -> !after.isEmpty() && after.compareTo(day) < 0));
   }
 
-  /** Makes new documents follow a corrected date. That of the last document may have moved back. */
+  /**
+   * Makes new documents follow a corrected date. That of the last number may have moved back.
+   *
+   * @param details as corrected, and already stored
+   */
   static void updateLastDay(
       Transition transition, NamespaceRecord namespace, RangeKey number, DocumentDetails details) {
     SequenceRule rule = namespace.sequenceAt(namespace.templateVersion());
@@ -52,12 +63,31 @@ record DateOrder(View view, NamespaceRecord namespace, LineKey line, String seri
     if (line == null || (line.lastDay().isEmpty() && !rule.numbering().chronological())) {
       return;
     }
-    if (details.documentDay().compareTo(line.lastDay()) > 0 || isLast(transition.view(), number)) {
-      transition.put(LineRecord.TABLE, number.line(), line.withLastDay(details.documentDay()));
+    String corrected = details.documentDay();
+    if (transition.featureLevel() < FeatureLevel.UNDECIDED_DATES) {
+      if (corrected.compareTo(line.lastDay()) > 0 || hasNoLaterRow(transition.view(), number)) {
+        transition.put(LineRecord.TABLE, number.line(), line.withLastDay(corrected));
+      }
+      return;
     }
+    // Only the corrected date may move it forward. An imported one can lie outside the period.
+    String last =
+        new DateOrder(
+                transition.view(),
+                namespace,
+                number.line(),
+                details.series(),
+                transition.featureLevel())
+            .dayOfNeighbour(line.highWaterMark(), -1, List.of())
+            .filter(day -> day.compareTo(line.lastDay()) < 0)
+            .orElse(line.lastDay());
+    transition.put(
+        LineRecord.TABLE,
+        number.line(),
+        line.withLastDay(corrected.compareTo(last) > 0 ? corrected : last));
   }
 
-  private static boolean isLast(View view, RangeKey number) {
+  private static boolean hasNoLaterRow(View view, RangeKey number) {
     List<RangeKey> later = new ArrayList<>();
     for (TableId<RangeKey, ?> index :
         List.<TableId<RangeKey, ?>>of(RefOfValue.TABLE, TransactionOfValues.TABLE)) {
@@ -70,10 +100,53 @@ record DateOrder(View view, NamespaceRecord namespace, LineKey line, String seri
     return later.isEmpty();
   }
 
-  private String dayOf(Neighbour neighbour, List<ImportRow> rows) {
-    DocumentDetails recorded = neighbour.document().details();
+  /**
+   * Returns the day of the nearest number that counts.
+   *
+   * @param direction -1 or 1
+   */
+  private Optional<String> dayOfNeighbour(long value, int direction, List<ImportRow> rows) {
+    long next = value + direction * namespace.sequenceAt(namespace.templateVersion()).step();
+    if (next < 0) {
+      return Optional.empty();
+    }
+    Optional<String> adjacent = dayOf(next, Register.byValue(view, namespace, line, next), rows);
+    if (adjacent.isPresent()) {
+      return adjacent;
+    }
+    List<String> found = new ArrayList<>(1);
+    int[] skipped = new int[1];
+    Register.Visitor first =
+        (position, document) -> {
+          // The position of a batch is that of its last value.
+          long nearest =
+              direction > 0 && document != null && featureLevel >= FeatureLevel.UNDECIDED_DATES
+                  ? document.range().first()
+                  : position.value();
+          dayOf(nearest, document, rows).ifPresent(found::add);
+          return found.isEmpty() && ++skipped[0] < SKIPPED_MAX;
+        };
+    Position from = new Position(line.label(), next);
+    if (direction < 0) {
+      new BackwardScan(view, namespace, first).byValue(series, line.label(), from);
+    } else {
+      new RegisterScan(view, namespace).byValue(line.namespaceNumber(), line.label(), from, first);
+    }
+    return found.stream().findFirst();
+  }
+
+  /** Returns the day of a number, or nothing if the number doesn't count. */
+  private Optional<String> dayOf(long value, @Nullable Document document, List<ImportRow> rows) {
+    Optional<String> day =
+        Optional.ofNullable(document).map(known -> dayAfterImport(value, known.details(), rows));
+    return featureLevel < FeatureLevel.UNDECIDED_DATES
+        ? day
+        : day.or(() -> undecidedDay(value)).filter(text -> !text.isEmpty());
+  }
+
+  private String dayAfterImport(long value, DocumentDetails recorded, List<ImportRow> rows) {
     return rows.stream()
-        .filter(row -> row.number().value() == neighbour.value() && Overwrite.statesDate(row))
+        .filter(row -> row.number().value() == value && Overwrite.statesDate(row))
         .map(ImportRow::number)
         .filter(
             number ->
@@ -85,31 +158,15 @@ record DateOrder(View view, NamespaceRecord namespace, LineKey line, String seri
         .documentDay();
   }
 
-  /**
-   * @param direction -1 or 1
-   */
-  private Optional<Neighbour> neighbour(long value, int direction) {
-    long next = value + direction * namespace.sequenceAt(namespace.templateVersion()).step();
-    if (next < 0) {
+  private Optional<String> undecidedDay(long value) {
+    TransactionRecord owner = TransactionOfValues.of(view, line, value);
+    if (owner == null
+        || !owner.isUndecided()
+        || owner.stateAt(AgeRecord.servedMillis(view)) == TransactionState.EXPIRED) {
       return Optional.empty();
     }
-    Document adjacent = Register.byValue(view, namespace, line, next);
-    if (adjacent != null) {
-      return Optional.of(new Neighbour(next, adjacent));
-    }
-    List<Neighbour> found = new ArrayList<>(1);
-    int[] skipped = new int[1];
-    Register.Visitor first =
-        (position, document) ->
-            document == null
-                ? ++skipped[0] < SKIPPED_MAX
-                : !found.add(new Neighbour(position.value(), document));
-    Position from = new Position(line.label(), next);
-    if (direction < 0) {
-      new BackwardScan(view, namespace, first).byValue(series, line.label(), from);
-    } else {
-      new RegisterScan(view, namespace).byValue(line.namespaceNumber(), line.label(), from, first);
-    }
-    return found.stream().findFirst();
+    return Optional.ofNullable(owner.itemWith(line, value))
+        .map(TransactionItem::numbers)
+        .map(numbers -> numbers.details().documentDay());
   }
 }

@@ -12,7 +12,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Decides what an import may replace in one recorded document. */
-record OverwriteCheck(View view, NamespaceRecord namespace, RangeKey number, Document known) {
+record OverwriteCheck(
+    View view, NamespaceRecord namespace, RangeKey number, Document known, int featureLevel) {
 
   /**
    * Returns why the document can't be overwritten, or null.
@@ -47,13 +48,14 @@ record OverwriteCheck(View view, NamespaceRecord namespace, RangeKey number, Doc
   }
 
   /**
-   * Returns whether the document was cancelled by the import that recorded it. Applications may
-   * have acted on any later cancellation, such as by issuing a replacement.
+   * Returns whether the document was cancelled by the import that recorded it, and by nobody since.
+   * Applications may have acted on a later cancellation, such as by issuing a replacement.
    */
   boolean mayReinstate() {
+    Cancellation cancellation = Register.cancellation(view, namespace, known);
     return known.key() != null
-        && new Cancellation(known.issuedMillis(), known.by())
-            .equals(Register.cancellation(view, namespace, known))
+        && cancellation != null
+        && cancellation.isReversible(known.issuedMillis(), known.by())
         && ImportedTransactions.mayReinstate(view, number);
   }
 
@@ -70,11 +72,11 @@ record OverwriteCheck(View view, NamespaceRecord namespace, RangeKey number, Doc
     if (!rule.numbering().chronological()) {
       return null;
     }
-    return new DateOrder(view, namespace, number.line(), corrected.series())
+    return new DateOrder(view, namespace, number.line(), corrected.series(), featureLevel)
         .contradiction(number.first(), corrected.documentDay(), rows)
         .map(
             other ->
-                "is out of order with %s, the date of a neighbouring document; if the dates are right, set \"chronological\" to false for this import"
+                "is out of order with %s, the date of a neighbouring document or open transaction; if the dates are right, set \"chronological\" to false for this import"
                     .formatted(other))
         .orElse(null);
   }

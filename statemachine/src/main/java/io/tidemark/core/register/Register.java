@@ -9,7 +9,6 @@ import io.tidemark.core.document.RefKey;
 import io.tidemark.core.document.RefRecord;
 import io.tidemark.core.document.RefRecords;
 import io.tidemark.core.fault.BrokenInvariantException;
-import io.tidemark.core.line.GapRecord;
 import io.tidemark.core.line.LineKey;
 import io.tidemark.core.line.Lines;
 import io.tidemark.core.line.RangeKey;
@@ -153,13 +152,10 @@ public final class Register {
     if (!document.cancelled() || document.cancellation() != null || !document.ids().isEmpty()) {
       return document.cancellation();
     }
-    // Below feature level 7, only its gap recorded that.
     LineKey line = Lines.key(view, namespace, document.details().series(), document.label());
-    GapRecord gap =
-        line == null
-            ? null
-            : view.table(GapRecord.TABLE).get(new RangeKey(line, document.range().first()));
-    return gap == null ? null : new Cancellation(gap.timeMillis(), gap.by());
+    return line == null
+        ? null
+        : RefRecords.cancellationOfGap(view, new RangeKey(line, document.range().first()));
   }
 
   /** Returns the document that has this ref, or null. */

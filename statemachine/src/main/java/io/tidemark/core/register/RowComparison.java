@@ -37,7 +37,8 @@ record RowComparison(
             && RefRecords.keyWithoutRef(namespace, line, known.range().first()).equals(known.key());
     Overwrite overwrite = command.overwrite() ? Overwrite.of(row, known) : Overwrite.NONE;
     OverwriteCheck check =
-        new OverwriteCheck(view, namespace, new RangeKey(line, row.number().value()), known);
+        new OverwriteCheck(
+            view, namespace, new RangeKey(line, row.number().value()), known, featureLevel);
     Verdict conflict = contradiction(row, known, lacksRef, overwrite);
     if (conflict == null
         && row.state() == ImportRow.State.ISSUED

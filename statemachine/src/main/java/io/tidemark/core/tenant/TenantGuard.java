@@ -12,6 +12,7 @@ import io.tidemark.core.compensation.CompensationOutcome;
 import io.tidemark.core.document.IdempotentCommand;
 import io.tidemark.core.document.IdempotentOutcome;
 import io.tidemark.core.lease.LeaseOutcome;
+import io.tidemark.core.line.LineCommand;
 import io.tidemark.core.line.LineOutcome;
 import io.tidemark.core.namespace.NamespaceOutcome;
 import io.tidemark.core.register.RegisterOutcome;
@@ -63,6 +64,10 @@ public final class TenantGuard {
     return switch (outcome) {
       case LineOutcome.RangeReserved _, IdempotentOutcome.IdsKept _, AccessOutcome.QuotaTaken _ ->
           true;
+      case LineOutcome.HighWaterMarkRaised o ->
+          transition.featureLevel() >= FeatureLevel.SUSPENDED_SETS
+              && o.from() < o.to()
+              && isRedisSet(command);
       case IdempotentOutcome.Executed o ->
           !o.replayed() && isNew(transition, envelope, o.stored().outcome());
       case IdempotentOutcome.RefBound o ->
@@ -81,5 +86,11 @@ public final class TenantGuard {
               && AccessRules.denied(transition, envelope, Permission.ROOT) != null;
       default -> false;
     };
+  }
+
+  private static boolean isRedisSet(Command command) {
+    return command instanceof IdempotentCommand.Execute execute
+        ? isRedisSet(execute.command())
+        : command instanceof LineCommand.SkipValues skip && skip.isRedisSet();
   }
 }

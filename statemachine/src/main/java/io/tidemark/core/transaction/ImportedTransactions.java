@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A transaction is cancelled if all its documents were imported as cancelled, and otherwise
  * committed. Rows arrive in any order and in any number of commands, so an issued row corrects a
- * cancellation that earlier rows implied.
+ * cancellation that earlier rows implied, unless a client has cancelled the transaction too.
  */
 public final class ImportedTransactions {
 
@@ -72,6 +72,7 @@ public final class ImportedTransactions {
   /** A caller may give the same reason, and early IDs are cancelled only through this record. */
   private static boolean isCancelledByImport(TransactionRecord known) {
     return known.ending().reason().equals(IMPLIED_REASON)
+        && !known.ending().confirmed()
         && known.items().stream().noneMatch(TransactionItem::early);
   }
 
@@ -152,9 +153,26 @@ public final class ImportedTransactions {
     if (isFirst || known.state() == TransactionState.CANCELLED) {
       String by = known.ending().by();
       String reason = isFirst ? IMPLIED_REASON : known.ending().reason();
-      TransactionEnds.replace(
-          transition, key, grown, TransactionState.CANCELLED, grown.items(), reason, by);
+      TransactionRecord replaced =
+          TransactionEnds.replace(
+              transition, key, grown, TransactionState.CANCELLED, grown.items(), reason, by);
+      if (known.ending().confirmed()) {
+        transition.put(TransactionRecord.TABLE, key, replaced.confirmed());
+      }
     }
+  }
+
+  /** Makes the cancellation of a cancelled transaction final. Returns what is stored. */
+  static TransactionRecord confirmCancellation(
+      Transition transition, Envelope envelope, TransactionKey key, TransactionRecord known) {
+    if (transition.featureLevel() < FeatureLevel.CONFIRMED_CANCELLATIONS
+        || !isCancelledByImport(known)) {
+      return known;
+    }
+    cancelRefs(transition, envelope, key, known, IMPLIED_REASON);
+    TransactionRecord confirmed = known.confirmed();
+    transition.put(TransactionRecord.TABLE, key, confirmed);
+    return confirmed;
   }
 
   /**

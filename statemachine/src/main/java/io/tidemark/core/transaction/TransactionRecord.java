@@ -43,8 +43,16 @@ public record TransactionRecord(
    * @param reason why it was voided or cancelled; may be empty
    * @param by the principal that ended it, or else the one that opened it
    * @param commit when and by whom a cancelled transaction was committed; otherwise null
+   * @param confirmed whether imported rows implied its cancellation, and a client has requested it
+   *     since
    */
-  public record Ending(long millis, String reason, String by, @Nullable Commit commit) {
+  public record Ending(
+      long millis, String reason, String by, @Nullable Commit commit, boolean confirmed) {
+
+    /** Creates an ending that nobody has confirmed. */
+    public Ending(long millis, String reason, String by, @Nullable Commit commit) {
+      this(millis, reason, by, commit, false);
+    }
 
     /** Returns the ending of a transaction that is still undecided. */
     public static Ending pending(String openedBy) {
@@ -112,8 +120,15 @@ public record TransactionRecord(
 
   /** Returns a copy with what an import has filled in. */
   TransactionRecord amended(List<TransactionItem> otherItems, String reason) {
-    Ending next = new Ending(ending.millis(), reason, ending.by(), ending.commit());
+    Ending next =
+        new Ending(ending.millis(), reason, ending.by(), ending.commit(), ending.confirmed());
     return new TransactionRecord(id, state, otherItems, opening, endMillis, next, saga, voidScopes);
+  }
+
+  /** Returns a copy whose cancellation no import can reverse. */
+  TransactionRecord confirmed() {
+    Ending next = new Ending(ending.millis(), ending.reason(), ending.by(), ending.commit(), true);
+    return new TransactionRecord(id, state, items, opening, endMillis, next, saga, voidScopes);
   }
 
   /** Returns how many IDs it has or waits for. */

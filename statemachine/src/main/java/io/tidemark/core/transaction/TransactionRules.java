@@ -226,7 +226,13 @@ public final class TransactionRules {
         known.state() == TransactionState.COMMITTED
             ? TransactionAmendments.closed(transition.view(), key.tenant(), known)
             : null;
-    return closed != null ? closed : cancel(transition, envelope, key, known, reason);
+    Outcome outcome = closed != null ? closed : cancel(transition, envelope, key, known, reason);
+    return outcome instanceof TransactionOutcome.TransactionStored stored
+        ? new TransactionOutcome.TransactionStored(
+            ImportedTransactions.confirmCancellation(
+                transition, envelope, key, stored.transaction()),
+            stored.replayed())
+        : outcome;
   }
 
   static Outcome cancel(

@@ -237,8 +237,17 @@ public final class FeatureLevel {
   /** Enables {@code base27} in templates. */
   public static final int BASE27 = 11;
 
+  /** Enables making an imported cancellation final by cancelling again. */
+  public static final int CONFIRMED_CANCELLATIONS = 12;
+
+  /** Enables comparing an overwritten date with the numbers of undecided transactions. */
+  public static final int UNDECIDED_DATES = 12;
+
+  /** Enables refusing a suspended tenant's Redis {@code SET}. */
+  public static final int SUSPENDED_SETS = 12;
+
   /** The highest level that this version supports. */
-  public static final int LATEST = 11;
+  public static final int LATEST = 12;
 
   private FeatureLevel() {}
 }

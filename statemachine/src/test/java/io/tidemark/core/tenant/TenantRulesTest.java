@@ -22,6 +22,8 @@ import io.tidemark.core.compensation.CompensationState;
 import io.tidemark.core.compensation.WebhookSecret;
 import io.tidemark.core.document.IdempotentCommand;
 import io.tidemark.core.lease.LeaseCommand;
+import io.tidemark.core.line.GapRecord;
+import io.tidemark.core.line.LineCommand;
 import io.tidemark.core.line.LineOutcome;
 import io.tidemark.core.namespace.Kind;
 import io.tidemark.core.namespace.NamespaceCommand;
@@ -30,6 +32,7 @@ import io.tidemark.core.namespace.NamespaceRule;
 import io.tidemark.core.namespace.Precondition;
 import io.tidemark.core.transaction.TransactionCommand;
 import io.tidemark.core.transaction.TransactionOutcome;
+import io.tidemark.core.value.FeatureLevel;
 import io.tidemark.core.value.NamespaceName;
 import io.tidemark.core.value.PeriodLabel;
 import io.tidemark.core.value.TenantId;
@@ -254,5 +257,32 @@ final class TenantRulesTest extends TenantScenario {
       cluster.assertRejectedWithoutTrace(
           RejectionReason.TENANT_SUSPENDED, () -> byRoot(ACME, command));
     }
+  }
+
+  @Test
+  void aSuspendedTenantsRedisSetIsRefusedButNotAnOperatorsRaise() {
+    limit(0, 0);
+    put(ACME, "k");
+    accepted(TenantId.DEFAULT, new TenantCommand.SetSuspended(ACME, true));
+    cluster.changeFeatureLevel(FeatureLevel.SUSPENDED_SETS - 1);
+    accepted(ACME, raise(10, GapRecord.REDIS_SET_REASON));
+    cluster.changeFeatureLevel(FeatureLevel.SUSPENDED_SETS);
+
+    cluster.assertRejectedWithoutTrace(
+        RejectionReason.TENANT_SUSPENDED,
+        () -> byRoot(ACME, raise(20, GapRecord.REDIS_SET_REASON)));
+    accepted(ACME, raise(20, "recovery"));
+  }
+
+  private static Command raise(long to, String reason) {
+    return new LineCommand.SkipValues(
+        new NamespaceName("k"),
+        1,
+        "",
+        PeriodLabel.NONE,
+        TimeWindow.EMPTY,
+        to,
+        GapRecord.Cause.RAISED,
+        reason);
   }
 }
