@@ -54,6 +54,7 @@ final class Cluster implements AutoCloseable {
   final StepClock clock = new StepClock();
   final Ledger ledger = new Ledger();
   final TenantLedger tenants = new TenantLedger(this);
+  final Chronology chronology = new Chronology();
   final Backups backups;
 
   private final Machine machine;
@@ -217,6 +218,7 @@ final class Cluster implements AutoCloseable {
       machine.coverage().accepted(envelope.command());
     }
     tenants.applied(envelope, outcome);
+    chronology.applied(envelope, outcome);
     ledger.noteExpiries(this);
     nodes.values().forEach(node -> node.applied(envelope, outcome));
   }

@@ -8,13 +8,16 @@ import io.tidemark.core.namespace.SequenceRule;
 import io.tidemark.core.value.FeatureLevel;
 import io.tidemark.core.value.NamespaceKey;
 import io.tidemark.node.issue.period.PeriodCalendar;
+import io.tidemark.node.register.document.DocumentService;
 import io.tidemark.node.service.Idempotency;
 import io.tidemark.node.service.IssueRequest;
 import io.tidemark.node.service.IssuedIds;
 import io.tidemark.node.service.request.ProblemException;
+import io.tidemark.node.service.request.RequestContext;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** Steps that request IDs, and cancel or erase their documents. */
@@ -54,11 +57,15 @@ final class IssueSteps {
   }
 
   static Step cancel(Dice dice) {
+    return cancel(dice, dice.ref());
+  }
+
+  static Step cancel(Dice dice, String ref) {
     NamespaceKey key = dice.namespace();
-    String ref = dice.ref();
     return client ->
-        client.send(
-            key.tenant(),
+        sendCancellation(
+            client,
+            key,
             "cancel %s ref=%s".formatted(key.name(), ref),
             context -> client.node().documents.cancel(context, key.name(), ref, "a mistake"));
   }
@@ -70,12 +77,25 @@ final class IssueSteps {
       List<Ledger.Claim> claims = client.ledger().claims(key, Ledger.Status.ACKNOWLEDGED);
       if (!claims.isEmpty()) {
         String id = claims.get(choice % claims.size()).id();
-        client.send(
-            key.tenant(),
+        sendCancellation(
+            client,
+            key,
             "cancel %s id=%s".formatted(key.name(), id),
             context -> client.node().documents.cancelById(context, key.name(), id, ""));
       }
     };
+  }
+
+  private static void sendCancellation(
+      Client client,
+      NamespaceKey key,
+      String text,
+      Function<RequestContext, DocumentService.Document> request) {
+    boolean isFinal = client.cluster().hasLevel(FeatureLevel.CONFIRMED_CANCELLATIONS);
+    client
+        .send(key.tenant(), text, request)
+        .filter(_ -> isFinal)
+        .ifPresent(document -> client.ledger().cancellations().confirmed(key, document));
   }
 
   static Step erase(Dice dice) {

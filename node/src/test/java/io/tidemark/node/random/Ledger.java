@@ -66,10 +66,12 @@ final class Ledger {
   record Binding(String id, long sinceMillis, boolean mayHaveExpired) {}
 
   /** The ledger at the time of a backup. */
-  record Copy(Map<List<Object>, Claim> claims, Map<Ref, Binding> refs) {}
+  record Copy(
+      Map<List<Object>, Claim> claims, Map<Ref, Binding> refs, Cancellations cancellations) {}
 
   private final Map<List<Object>, Claim> claims = new LinkedHashMap<>();
   private final Map<Ref, Binding> refs = new LinkedHashMap<>();
+  private Cancellations cancellations = new Cancellations();
 
   /**
    * Records an ID in a response.
@@ -201,8 +203,12 @@ final class Ledger {
     return new LinkedHashMap<>(refs);
   }
 
+  Cancellations cancellations() {
+    return cancellations;
+  }
+
   Copy copy() {
-    return new Copy(new HashMap<>(claims), refs());
+    return new Copy(new HashMap<>(claims), refs(), cancellations.copy());
   }
 
   /** Goes back to a backup. What was claimed since is lost. */
@@ -214,6 +220,7 @@ final class Ledger {
         });
     refs.clear();
     refs.putAll(backup.refs());
+    cancellations = backup.cancellations().copy();
   }
 
   /** The IDs of the former tenant stay taken, but the new one can't look them up. */

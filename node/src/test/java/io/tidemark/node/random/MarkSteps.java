@@ -6,6 +6,7 @@ import io.tidemark.core.register.ImportRow;
 import io.tidemark.core.value.DocumentId;
 import io.tidemark.core.value.NamespaceKey;
 import io.tidemark.node.namespace.mark.MarkService;
+import io.tidemark.node.register.document.DocumentService;
 import io.tidemark.node.register.gap.GapSelection;
 import io.tidemark.node.register.gap.GapService;
 import io.tidemark.node.register.imports.ImportService;
@@ -15,6 +16,8 @@ import io.tidemark.node.service.request.Result;
 import io.tidemark.period.Period;
 import io.tidemark.template.PrintedId;
 import io.tidemark.template.Template;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -23,6 +26,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.BiFunction;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 
 /**
  * Steps that tell the cluster of numbers from elsewhere: raise, continue, import, explain and
@@ -165,6 +169,55 @@ final class MarkSteps {
                       .importDocuments(context, key.name(), List.of(row), false, mode))
           .filter(_ -> !given.isEmpty())
           .ifPresent(_ -> client.ledger().named(client.cluster().issuing(key), claim.id(), given));
+    };
+  }
+
+  /** Imports one document into a sequence of plain numbers. */
+  static Step importOne(
+      Dice dice, long value, String ref, String transaction, ImportRow.State state) {
+    NamespaceKey key = dice.namespace();
+    var row = new ImportService.Row(Long.toString(value), ref, "", state, transaction);
+    return client -> send(client, key, List.of(row), false);
+  }
+
+  /** Overwrites one or two documents as issued, with dates around today. */
+  static Step overwrite(Dice dice) {
+    NamespaceKey key = dice.namespace();
+    int choice = dice.below(1_000);
+    List<Integer> days =
+        Stream.generate(() -> dice.below(7) - 3).limit(dice.pick(1, 1, 2)).toList();
+    return client -> {
+      List<DocumentService.Document> documents =
+          client
+              .send(
+                  key.tenant(),
+                  "list " + key.name(),
+                  context ->
+                      client
+                          .node()
+                          .documents
+                          .list(
+                              context, key.name(), DocumentService.Filter.ALL, 10, Optional.empty())
+                          .documents())
+              .orElse(List.of());
+      LocalDate today = LocalDate.ofInstant(client.cluster().clock.instant(), ZoneOffset.UTC);
+      List<ImportService.Row> rows = new ArrayList<>();
+      for (int i = 0; i < Math.min(days.size(), documents.size()); i++) {
+        String id = documents.get((choice + i) % documents.size()).id();
+        String date = today.plusDays(days.get(i)).toString();
+        rows.add(new ImportService.Row(id, "", date, ImportRow.State.ISSUED, ""));
+      }
+      if (!rows.isEmpty()) {
+        client.send(
+            key.tenant(),
+            "overwrite %s %s".formatted(key.name(), rows),
+            context ->
+                client
+                    .node()
+                    .imports
+                    .importDocuments(
+                        context, key.name(), rows, false, ImportService.Mode.OVERWRITE));
+      }
     };
   }
 

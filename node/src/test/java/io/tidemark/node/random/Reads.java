@@ -153,7 +153,11 @@ record Reads(Client client) {
             TransactionService.Page::nextPageToken)
         .stream()
         .flatMap(page -> page.transactions().stream())
-        .forEach(listed -> tenants().requireOwn(tenant, Possession.transaction(listed.id())));
+        .forEach(
+            listed -> {
+              tenants().requireOwn(tenant, Possession.transaction(listed.id()));
+              client.ledger().cancellations().check(tenant, listed);
+            });
     pages(
         "compensations",
         token -> node.compensations.list(context, null, null, false, PAGE, token),
@@ -209,6 +213,8 @@ record Reads(Client client) {
       throw new Violation("both orders list the same documents", name.value());
     }
     documents.forEach(document -> found.put(new DocumentId(name, document.id()), document));
+    documents.forEach(document -> client.ledger().cancellations().check(namespace.key(), document));
+    client.cluster().chronology.check(namespace, documents);
     checkDistinct("a text has one document", documents.stream().map(DocumentService.Document::id));
     SequenceRule rule = namespace.rule().sequence();
     if (rule != null) {

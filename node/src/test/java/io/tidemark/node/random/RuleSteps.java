@@ -103,6 +103,14 @@ final class RuleSteps {
     return put(dice, _ -> NamespaceRule.of(SequenceRule.DEFAULT), Map.of());
   }
 
+  /** Puts a gapless sequence of plain numbers. */
+  static Step putInvoices(Dice dice, boolean chronological) {
+    return put(
+        dice,
+        _ -> NamespaceRule.of(SequenceRule.DEFAULT),
+        Map.of(MODE, SequenceMode.GAPLESS, "sequence.numbering.chronological", chronological));
+  }
+
   /** Puts a whole new rule of another kind. */
   static Step putOtherKind(Dice dice) {
     Kind kind = dice.percent(40) ? dice.pick(Kind.SNOWFLAKE, Kind.UUID7) : dice.pick(Kind.values());

@@ -1,5 +1,6 @@
 package io.tidemark.node.random;
 
+import io.tidemark.core.register.ImportRow;
 import io.tidemark.core.value.TenantId;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -189,7 +190,48 @@ final class ScriptWriter {
     dice.refocus();
     mostlyNewSequence();
     steps.add(IssueSteps.onTheNextDay(dice));
+    dice.focusOn(TenantId.DEFAULT);
+    dice.focusOnNew();
+    dice.<Runnable>pick(this::cancelledAgain, this::redated).run();
     return List.copyOf(steps);
+  }
+
+  /** A client cancels what was imported as cancelled, and then imports say that it is issued. */
+  private void cancelledAgain() {
+    String ref = dice.ref();
+    // The earlier scenes have used the usual ids.
+    String id = dice.pick("", "imported", "imported");
+    steps.add(RuleSteps.putInvoices(dice, false));
+    steps.add(MarkSteps.importOne(dice, 1, ref, id, ImportRow.State.CANCELLED));
+    steps.add(
+        id.isEmpty() || dice.percent(30)
+            ? dice.pick(IssueSteps.cancel(dice, ref), IssueSteps.cancelById(dice))
+            : TransactionSteps.cancel(dice, id));
+    if (dice.percent(30)) {
+      interruption();
+    }
+    for (long value = 2; value <= 3; value++) {
+      steps.add(MarkSteps.importOne(dice, value, "", id, dice.pick(ImportRow.State.values())));
+      steps.add(MarkSteps.overwrite(dice));
+    }
+  }
+
+  /** Dates are overwritten while a transaction holds early numbers of a chronological sequence. */
+  private void redated() {
+    String id = "early";
+    steps.add(RuleSteps.putInvoices(dice, true));
+    steps.add(IssueSteps.byRef(dice));
+    steps.add(TransactionSteps.openEarly(dice, id));
+    add(List.of(IssueSteps::byRef, IssueSteps::byKey), dice.below(2));
+    if (dice.percent(20)) {
+      interruption();
+    }
+    add(List.of(MarkSteps::overwrite), 2);
+    steps.add(
+        dice.percent(75)
+            ? TransactionSteps.commit(dice, id)
+            : TransactionSteps.voidTransaction(dice, id));
+    add(List.of(MarkSteps::overwrite, IssueSteps::byRef), 3);
   }
 
   /**

@@ -100,6 +100,24 @@ final class TransactionSteps {
     };
   }
 
+  /** Opens a transaction that holds early numbers of one namespace, dated today. */
+  static Step openEarly(Dice dice, String id) {
+    NamespaceKey key = dice.namespace();
+    var request =
+        new OpenRequest(
+            new OpenRequest.Name.Given(id),
+            List.of(new OpenRequest.Item(key.name(), dice.pick(1, 2), true, null, "", null)),
+            "",
+            dice.pick(Duration.ofMinutes(2), Duration.ofDays(30)),
+            List.of());
+    return client ->
+        send(
+            client,
+            key.tenant(),
+            "open %s with early numbers of %s".formatted(id, key.name()),
+            context -> client.node().transactions.reserve(context, request));
+  }
+
   /** Opens a transaction that no namespace knows of, so it can outlast its tenant. */
   static Step openWithoutItems(Dice dice) {
     TenantId tenant = dice.tenant();
@@ -233,14 +251,26 @@ final class TransactionSteps {
   }
 
   static Step cancel(Dice dice) {
+    return cancel(dice, dice.transaction());
+  }
+
+  static Step cancel(Dice dice, String id) {
     TenantId tenant = dice.tenant();
-    String id = dice.transaction();
-    return client ->
-        send(
-            client,
-            tenant,
-            "cancel " + id,
-            context -> client.node().transactions.cancel(context, id, "returned"));
+    return client -> {
+      boolean isFinal = client.cluster().hasLevel(FeatureLevel.CONFIRMED_CANCELLATIONS);
+      client
+          .send(
+              tenant,
+              "cancel " + id,
+              context -> client.node().transactions.cancel(context, id, "returned"))
+          .ifPresent(
+              status -> {
+                record(client, tenant, status);
+                if (isFinal) {
+                  client.ledger().cancellations().confirmed(tenant, status);
+                }
+              });
+    };
   }
 
   static Step putDestination(Dice dice) {
