@@ -30,6 +30,16 @@ record CounterRaise(Admission admission, Client client, NamespaceName name, long
     return Result.attempt(() -> attempt(counter, 1));
   }
 
+  /** Refuses the command if there is no room to raise a key that is still deleted. */
+  void requireRoom() {
+    if (client.login().counters().raise(client, name, last + 1, true)
+            instanceof Result.Failure<List<String>>(Problem problem)
+        && problem.code() != Problem.Code.NAMESPACE_NOT_FOUND
+        && problem.code() != Problem.Code.MARK_NOT_RAISED) {
+      throw new ProblemException(problem);
+    }
+  }
+
   private SetResult attempt(CounterStatus counter, int attempt) {
     long mark = PlainRule.mark(counter);
     if (PlainRule.unfit(counter) != null || PlainRule.floor(counter) > last) {
@@ -41,7 +51,7 @@ record CounterRaise(Admission admission, Client client, NamespaceName name, long
     long next = Math.max(last, mark) + 1;
     requirePermission(counter, next);
     Counters counters = client.login().counters();
-    Result<List<String>> raised = counters.raise(client, name, next);
+    Result<List<String>> raised = counters.raise(client, name, next, false);
     if (raised instanceof Result.Failure<List<String>>(Problem problem)
         && problem.code() == Problem.Code.MARK_NOT_RAISED) {
       if (attempt == ATTEMPTS_MAX) {

@@ -2,6 +2,7 @@ package io.tidemark.redis;
 
 import io.tidemark.core.value.NamespaceName;
 import io.tidemark.http.api.namespace.CounterStatus;
+import io.tidemark.http.api.namespace.DeletedCounter;
 import io.tidemark.node.namespace.NamespaceService.Consistency;
 import io.tidemark.node.service.request.Credential;
 import io.tidemark.node.service.request.RequestContext;
@@ -31,6 +32,9 @@ interface Counters {
   /** Reads a namespace of any kind. Fails with {@code NAMESPACE_NOT_FOUND} if there is none. */
   Result<CounterStatus> get(Client client, NamespaceName name, Consistency consistency);
 
+  /** Reads a deleted key. Fails with {@code NAMESPACE_NOT_FOUND} if there is none. */
+  Result<DeletedCounter> getDeleted(Client client, NamespaceName name);
+
   /**
    * Creates a sequence with the rule {@link PlainRule#startingAt}. Fails with {@code
    * PRECONDITION_FAILED} if the namespace exists.
@@ -43,7 +47,8 @@ interface Counters {
    * Raises a plain sequence. Fails with {@code MARK_NOT_RAISED} unless its mark is below {@code
    * next}.
    *
+   * @param dryRun whether to only check it. A lack of room is reported before a missing namespace
    * @return warnings, which a plain sequence has only if a node may still hold lower numbers
    */
-  Result<List<String>> raise(Client client, NamespaceName name, long next);
+  Result<List<String>> raise(Client client, NamespaceName name, long next, boolean dryRun);
 }

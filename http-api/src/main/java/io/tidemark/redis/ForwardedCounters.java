@@ -9,6 +9,7 @@ import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpMethod;
 import io.netty.handler.codec.http.HttpRequest;
 import io.netty.handler.codec.http.HttpResponse;
+import io.netty.handler.codec.http.HttpResponseStatus;
 import io.netty.handler.codec.http.HttpStatusClass;
 import io.netty.handler.codec.http.HttpVersion;
 import io.tidemark.core.line.GapRecord;
@@ -17,6 +18,7 @@ import io.tidemark.core.namespace.SequenceRule;
 import io.tidemark.core.value.NamespaceName;
 import io.tidemark.http.api.ProblemDetails;
 import io.tidemark.http.api.namespace.CounterStatus;
+import io.tidemark.http.api.namespace.DeletedCounter;
 import io.tidemark.http.api.namespace.Namespace;
 import io.tidemark.http.api.namespace.RaisedMark;
 import io.tidemark.http.edge.Credentials;
@@ -67,6 +69,20 @@ record ForwardedCounters(Forwarder forwarder, Channel connection) implements Cou
   }
 
   @Override
+  public Result<DeletedCounter> getDeleted(Client client, NamespaceName name) {
+    return call(
+        client,
+        head(HttpMethod.GET, "/v1/namespaces/%s/counter/deleted".formatted(name)),
+        new byte[0],
+        json -> read(json, DeletedCounter.class),
+        // A voter of version 1.2.0 lacks the route, and must still be able to create keys.
+        details ->
+            details.status() == HttpResponseStatus.NOT_FOUND.code()
+                ? Problem.refused(Problem.Code.NAMESPACE_NOT_FOUND, details.detail())
+                : problem(details));
+  }
+
+  @Override
   public Result<Boolean> create(Client client, RedisKey key, long start) {
     HttpRequest head = head(HttpMethod.PUT, "/v1/namespaces/" + key.name());
     head.headers().set(HttpHeaderNames.IF_NONE_MATCH, "*");
@@ -86,11 +102,18 @@ record ForwardedCounters(Forwarder forwarder, Channel connection) implements Cou
   }
 
   @Override
-  public Result<List<String>> raise(Client client, NamespaceName name, long next) {
+  public Result<List<String>> raise(Client client, NamespaceName name, long next, boolean dryRun) {
     return call(
         client,
         head(HttpMethod.POST, "/v1/namespaces/%s/raise".formatted(name)),
-        ApiJson.write(Map.of("to", Long.toString(next), "reason", GapRecord.REDIS_SET_REASON)),
+        ApiJson.write(
+            Map.of(
+                "to",
+                Long.toString(next),
+                "reason",
+                GapRecord.REDIS_SET_REASON,
+                "dry_run",
+                dryRun)),
         json -> Objects.requireNonNullElse(read(json, RaisedMark.class).warnings(), List.of()));
   }
 
@@ -100,6 +123,15 @@ record ForwardedCounters(Forwarder forwarder, Channel connection) implements Cou
 
   private <T> Result<T> call(
       Client client, HttpRequest head, byte[] body, Function<byte[], T> parse) {
+    return call(client, head, body, parse, ForwardedCounters::problem);
+  }
+
+  private <T> Result<T> call(
+      Client client,
+      HttpRequest head,
+      byte[] body,
+      Function<byte[], T> parse,
+      Function<ProblemDetails, Problem> toProblem) {
     // While access is open, an invalid password is tolerated. The voter has no use for it.
     String secret = client.login().credential().text();
     if (secret != null
@@ -117,7 +149,7 @@ record ForwardedCounters(Forwarder forwarder, Channel connection) implements Cou
       byte[] json = response.complete.get(WAIT_SECONDS_MAX, TimeUnit.SECONDS);
       return response.succeeded
           ? Result.of(parse.apply(json))
-          : Result.failure(problem(read(json, ProblemDetails.class)));
+          : Result.failure(toProblem.apply(read(json, ProblemDetails.class)));
     } catch (ExecutionException | TimeoutException e) {
       request.cancel();
       return Result.failure(NO_RESPONSE);

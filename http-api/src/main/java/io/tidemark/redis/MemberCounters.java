@@ -5,6 +5,7 @@ import io.tidemark.core.namespace.NamespaceRule;
 import io.tidemark.core.namespace.Precondition;
 import io.tidemark.core.value.NamespaceName;
 import io.tidemark.http.api.namespace.CounterStatus;
+import io.tidemark.http.api.namespace.DeletedCounter;
 import io.tidemark.node.NodeServices;
 import io.tidemark.node.namespace.NamespaceService.Consistency;
 import io.tidemark.node.namespace.mark.MarkService;
@@ -23,6 +24,11 @@ record MemberCounters(NodeServices node) implements Counters {
   }
 
   @Override
+  public Result<DeletedCounter> getDeleted(Client client, NamespaceName name) {
+    return Result.attempt(() -> DeletedCounter.read(node.serving(), client.context(), name));
+  }
+
+  @Override
   public Result<Boolean> create(Client client, RedisKey key, long start) {
     NamespaceRule rule = PlainRule.startingAt(start, key.description());
     return Result.attempt(
@@ -35,9 +41,15 @@ record MemberCounters(NodeServices node) implements Counters {
   }
 
   @Override
-  public Result<List<String>> raise(Client client, NamespaceName name, long next) {
+  public Result<List<String>> raise(Client client, NamespaceName name, long next, boolean dryRun) {
     var raise = new MarkService.Raise(Optional.empty(), "", next, GapRecord.REDIS_SET_REASON);
     return Result.attempt(
-        () -> node.serving().marks().raise(client.context(), name, raise, null).warnings());
+        () -> {
+          MarkService marks = node.serving().marks();
+          return (dryRun
+                  ? marks.previewRaise(client.context(), name, raise)
+                  : marks.raise(client.context(), name, raise, null))
+              .warnings();
+        });
   }
 }

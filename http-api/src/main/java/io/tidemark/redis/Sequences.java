@@ -6,6 +6,7 @@ import io.tidemark.core.namespace.SequenceRule;
 import io.tidemark.core.value.NamespaceKey;
 import io.tidemark.core.value.NamespaceName;
 import io.tidemark.http.api.namespace.CounterStatus;
+import io.tidemark.http.api.namespace.DeletedCounter;
 import io.tidemark.http.capacity.BatchTurns;
 import io.tidemark.http.capacity.WaitingRequests.Claim;
 import io.tidemark.http.edge.BlockingExecutor;
@@ -18,6 +19,7 @@ import io.tidemark.node.service.IssueRequest;
 import io.tidemark.node.service.IssuedIds;
 import io.tidemark.node.service.request.Caller;
 import io.tidemark.node.service.request.Problem;
+import io.tidemark.node.service.request.ProblemException;
 import io.tidemark.node.service.request.RequestContext;
 import io.tidemark.node.service.request.Result;
 import io.tidemark.node.service.request.RunningRequest;
@@ -28,6 +30,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -133,9 +136,7 @@ final class Sequences {
         Result::failure);
   }
 
-  /**
-   * Returns whether the namespace was deleted after it was cached, which makes the key a new one.
-   */
+  /** Returns whether the namespace was deleted after it was cached, so that it must be revived. */
   private static boolean isMissing(Result<?> result) {
     return failedWith(result, Problem.Code.NAMESPACE_NOT_FOUND);
   }
@@ -216,7 +217,7 @@ final class Sequences {
         Consistency.LINEARIZABLE,
         ifPresent,
         () ->
-            switch (createOrRevive(client, key, create)) {
+            switch (createOrRevive(client, key, create, raise)) {
               case Result.Success<Boolean>(Boolean frozen) ->
                   readBack.apply(
                       counter ->
@@ -237,17 +238,47 @@ final class Sequences {
   }
 
   /**
-   * A deleted key keeps its start, so {@code SET} recreates it as {@code INCR} would, and then
-   * raises it. With {@code NX}, a retry between those steps would find the key and lose the value.
+   * A deleted key that was used keeps its start, so {@code SET} recreates it as {@code INCR} would,
+   * and then raises it. With {@code NX}, a retry between those steps would find the key and lose
+   * the value.
    */
   private Result<Boolean> createOrRevive(
-      Client client, RedisKey key, RedisKeyRequest.Create create) {
+      Client client, RedisKey key, RedisKeyRequest.Create create, CounterRaise raise) {
     Result<Boolean> created = createNamespace(client, key, create.last() + 1);
     if (create.ifAbsent() || !failedWith(created, Problem.Code.RULE_FROZEN)) {
       return created;
     }
-    Result<Boolean> revived = createNamespace(client, key, SequenceRule.DEFAULT.start());
+    Result<Boolean> revived =
+        createAtSeed(
+            client,
+            key,
+            deleted -> {
+              if (deleted.highWaterMark() <= create.last()) {
+                raise.requireRoom();
+              }
+            });
     return failedWith(revived, Problem.Code.RULE_FROZEN) ? created : revived;
+  }
+
+  /**
+   * Creates a key, or revives a deleted one with the start that it had.
+   *
+   * @param check may refuse the revival by throwing a {@link ProblemException}
+   */
+  private Result<Boolean> createAtSeed(
+      Client client, RedisKey key, Consumer<DeletedCounter> check) {
+    return switch (client.login().counters().getDeleted(client, key.name())) {
+      case Result.Success<DeletedCounter>(DeletedCounter deleted) ->
+          Result.attempt(
+              () -> {
+                check.accept(deleted);
+                return createNamespace(client, key, deleted.start()).orThrow();
+              });
+      case Result.Failure<DeletedCounter>(Problem problem) ->
+          problem.code() == Problem.Code.NAMESPACE_NOT_FOUND
+              ? createNamespace(client, key, SequenceRule.DEFAULT.start())
+              : Result.failure(problem);
+    };
   }
 
   /**
@@ -307,7 +338,7 @@ final class Sequences {
             Consistency.LOCAL,
             this::checkAndCache,
             () -> {
-              if (createNamespace(client, key, SequenceRule.DEFAULT.start())
+              if (createAtSeed(client, key, _ -> {})
                       instanceof Result.Failure<Boolean>(Problem problem)
                   && !isConcurrentCreate(problem)) {
                 return Result.failure(problem);

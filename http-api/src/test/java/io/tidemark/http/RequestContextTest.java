@@ -207,6 +207,7 @@ final class RequestContextTest extends SharedServer {
           GET  | namespaces             | ''                         | /namespaces/0/name           | a
           GET  | namespaces/a           | ''                         | /mode                        | gapless
           GET  | namespaces/a/counter   | ''                         | /tenant                      | acme
+          GET  | namespaces/b/counter/deleted | ''                   | /start                       | 7
           GET  | namespaces/a/hold      | ''                         | /held                        | false
           POST | namespaces/a/preview   | ''                         | /examples/0                  | 2
           GET  | namespaces/a/gaps      | ''                         | /issued                      | 1
@@ -229,6 +230,8 @@ final class RequestContextTest extends SharedServer {
     String call = "{\"url\":\"%s\"}".formatted(createDestination("root"));
     inAcme("PUT", "destinations/acme", call);
     inAcme("PUT", "namespaces/a", GAPLESS);
+    inAcme("PUT", "namespaces/b", "{\"kind\":\"sequence\",\"start\":7}");
+    inAcme("DELETE", "namespaces/b", "");
     inAcme("POST", "generate?namespace=a&ref=r", "");
     inAcme("PUT", "leases/a", "{\"holder\":\"h\"}");
     inAcme("PUT", "transactions/t1", "{}");

@@ -2,13 +2,19 @@ package io.tidemark.redis;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.tidemark.access.Grant;
 import io.tidemark.access.Grants;
 import io.tidemark.access.NamePattern;
 import io.tidemark.access.Role;
+import io.tidemark.core.access.TenantLimits;
+import io.tidemark.core.access.TenantRecord;
+import io.tidemark.core.limit.LimitCommand;
+import io.tidemark.core.line.GapRecord;
 import io.tidemark.core.namespace.NamespaceRule;
+import io.tidemark.core.namespace.SequenceMode;
 import io.tidemark.core.namespace.SequenceRule;
 import io.tidemark.core.value.NamespaceKey;
 import io.tidemark.core.value.NamespaceName;
@@ -16,16 +22,21 @@ import io.tidemark.core.value.TenantId;
 import io.tidemark.http.ObservedNode;
 import io.tidemark.node.cluster.peer.FakePeers;
 import io.tidemark.node.namespace.NamespaceService.Consistency;
+import io.tidemark.node.namespace.mark.MarkService;
 import io.tidemark.node.service.IdIssuing;
 import io.tidemark.node.service.IssueRequest;
 import io.tidemark.node.service.request.Credential;
+import io.tidemark.node.service.request.Problem;
+import io.tidemark.node.service.request.ProblemException;
 import io.tidemark.node.service.request.RequestContext;
 import io.tidemark.node.service.request.Requester;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.Random;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
@@ -217,8 +228,80 @@ final class RedisKeyCommandsTest {
   }
 
   @Test
-  void setCannotRecreateADeletedKeyWithAnUnknownStart() {
-    redis.expect("SET k 5 => +OK\nINCR k => :6");
+  void aDeletedKeyIsRevivedAtItsSeed() {
+    redis.expect("SET k 48211 => +OK");
+    node.delete("k");
+    redis.expect("INCR k => :48212");
+    node.delete("k");
+    redis.expect("INCR k => :48213");
+    node.delete("k");
+    redis.expect("SET k 5 => -ERR .* continues at 48214.*");
+    node.delete("k");
+    redis.expect("SET k 50000 => +OK\nINCR k => :50001");
+  }
+
+  @Test
+  void setReplacesTheUnusedSeedOfADeletedKey() {
+    redis.expect("SET k 48211 => +OK");
+    node.delete("k");
+    redis.expect("SET k 4821 => +OK\nINCR k => :4822");
+  }
+
+  @Test
+  void theStartOfADeletedNamespaceThatWasNoCounterIsNoSeed() {
+    node.put(
+        "k", NamespaceRule.of(SequenceRule.DEFAULT.withMode(SequenceMode.GAPLESS).withStart(9)));
+    node.delete("k");
+    redis.expect("INCR k => :1");
+  }
+
+  @Test
+  void aTenantsShareOfGapsStopsARaiseBeforeItRevivesAKey() {
+    TenantId other = new TenantId("other");
+    node.member()
+        .log
+        .store()
+        .writeOnly(
+            tables ->
+                tables
+                    .table(TenantRecord.TABLE)
+                    .put(other, new TenantRecord(other, TenantLimits.NONE, 0, 0, 0, 0)));
+    redis.expect("INCR k => :1\nINCR gone => :1\nSET k 10 => +OK\nSET k 20 => +OK");
+    node.delete("gone");
+    node.real().commit(RequestContext.ofNode(), new LimitCommand.SetLimits(2, 2, 2));
+
+    // The tenant's gaps are counted in the background. Until then, this is refused for its value.
+    Awaitility.await()
+        .pollInSameThread()
+        .until(() -> refusalOfRaiseToOne() == Problem.Code.LIMIT_REACHED);
+
+    redis.expect(
+        """
+        SET k 30 => -ERR limit_reached: tenant default has used up its share .*
+        SET gone 30 => -ERR limit_reached: .*
+        EXISTS gone => :0
+        SET gone 1 => +OK
+        SET new 30 => +OK
+        INCR k => :21
+        """);
+  }
+
+  private Problem.Code refusalOfRaiseToOne() {
+    var raise = new MarkService.Raise(Optional.empty(), "", 1, GapRecord.REDIS_SET_REASON);
+    return assertThrows(
+            ProblemException.class,
+            () ->
+                node.serving()
+                    .marks()
+                    .previewRaise(RequestContext.ofNode(), new NamespaceName("k"), raise))
+        .problem()
+        .code();
+  }
+
+  @Test
+  void aDeletedKeyOfAnotherModeIsNotRecreated() {
+    node.put("k", NamespaceRule.of(SequenceRule.DEFAULT.withStart(6)));
+    redis.expect("INCR k => :6");
     node.delete("k");
     redis.expect("SET k 99 => -ERR rule_frozen: .* raise k 100\nINCR k => -ERR rule_frozen.*");
   }

@@ -134,13 +134,29 @@ final class IssuerRedisIT {
     try (Jedis redis = connect(voter().key())) {
       assertEquals(5, redis.incrBy("deleted", 5));
       assertEquals(6, redis.incr("deleted"));
-      assertTrue(
-          voter()
-              .call("DELETE", "/v1/namespaces/deleted", RealNode.showing(voter().key()), null)
-              .ok());
+      delete("deleted");
       assertFalse(redis.exists("deleted"));
       assertEquals(7, redis.incr("deleted"));
     }
+  }
+
+  @Test
+  void aDeletedKeyKeepsItsSeed() {
+    try (Jedis redis = connect(voter().key())) {
+      assertEquals("OK", redis.set("seeded", "48211"));
+      delete("seeded");
+      assertEquals(48_212, redis.incr("seeded"));
+      delete("seeded");
+      assertEquals("OK", redis.set("seeded", "50000"));
+      assertEquals(50_001, redis.incr("seeded"));
+    }
+  }
+
+  private void delete(String name) {
+    assertTrue(
+        voter()
+            .call("DELETE", "/v1/namespaces/" + name, RealNode.showing(voter().key()), null)
+            .ok());
   }
 
   @Test

@@ -241,7 +241,7 @@ final class ServingComponents {
     ArchiveService archive = new ArchiveService(commands, ungated, member.archive(), nanos);
     return new ServiceSet(
         new NamespaceService(commands, peers, cluster, scans, limits, wall, printing),
-        new MarkService(commands, peers, cluster, wall, printing),
+        new MarkService(commands, peers, cluster, shares, disk, wall, printing),
         new LineService(cluster, scans, printing),
         decoding,
         new DocumentService(commands, cluster, printing),

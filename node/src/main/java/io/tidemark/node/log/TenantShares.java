@@ -10,6 +10,9 @@ import io.tidemark.core.lease.PoolNumberKey;
 import io.tidemark.core.lease.PoolNumberRecord;
 import io.tidemark.core.lease.PoolRecord;
 import io.tidemark.core.limit.TableLimits;
+import io.tidemark.core.line.GapRecord;
+import io.tidemark.core.line.LineKey;
+import io.tidemark.core.line.RangeKey;
 import io.tidemark.core.state.AgeRecord;
 import io.tidemark.core.state.HistoryLimits;
 import io.tidemark.core.state.IdempotencyRecordKey;
@@ -21,6 +24,7 @@ import io.tidemark.core.transaction.TransactionDeadline;
 import io.tidemark.core.transaction.TransactionKey;
 import io.tidemark.core.transaction.TransactionRecord;
 import io.tidemark.core.value.NamespaceKey;
+import io.tidemark.core.value.PeriodLabel;
 import io.tidemark.core.value.RequestHash;
 import io.tidemark.core.value.TenantId;
 import java.util.ArrayList;
@@ -67,6 +71,13 @@ public final class TenantShares {
                   TransactionDeadline.TABLE,
                   TransactionDeadline.first(true),
                   TransactionDeadline::endMillis));
+
+  public static final Share<RangeKey> GAPS =
+      new Share<>(
+          GapRecord.TABLE,
+          tenant -> new RangeKey(new LineKey(tenant, 1, PeriodLabel.NONE), 0),
+          gap -> gap.line().tenant(),
+          TenantShares::never);
 
   public static final Share<NamespaceKey> LEASES =
       new Share<>(

@@ -279,6 +279,16 @@ public final class NamespaceService {
         view -> outlook.listed(view, StoredNamespaces.require(view, context.tenant(), name)));
   }
 
+  /** Returns the tombstone of a deleted namespace. The read is linearizable. */
+  public Optional<Listed> findDeleted(RequestContext context, NamespaceName name) {
+    NamespaceKey key = new NamespaceKey(context.tenant(), name);
+    return state.read(
+        view ->
+            Optional.ofNullable(view.table(NamespaceRecord.TABLE).get(key))
+                .filter(NamespaceRecord::deleted)
+                .map(tombstone -> outlook.listed(view, tombstone)));
+  }
+
   /**
    * Lists the namespaces that are not deleted, ordered by name.
    *

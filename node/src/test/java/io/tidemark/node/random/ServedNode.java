@@ -171,7 +171,7 @@ final class ServedNode {
     issuing.open(generators);
 
     namespaces = new NamespaceService(commands, peers, state, on.scans(), LIMITS, clock, printing);
-    marks = new MarkService(commands, peers, state, clock, printing);
+    marks = new MarkService(commands, peers, state, shares, disk, clock, printing);
     decoding = new DecodingService(state, printing);
     documents = new DocumentService(commands, state, printing);
     imports = new ImportService(commands, state, shares, disk, printing);

@@ -50,12 +50,7 @@ public record CounterStatus(
     Listed listed = services.namespaces().get(context, name, consistency);
     NamespaceRecord stored = listed.namespace();
     SequenceRule sequence = stored.rule().sequence();
-    boolean plain =
-        stored.rule().kind() == Kind.SEQUENCE
-            && sequence != null
-            && sequence.template() == null
-            && sequence.step() == 1
-            && sequence.mode() != SequenceMode.GAPLESS;
+    boolean plain = stored.rule().kind() == Kind.SEQUENCE && sequence != null && isPlain(sequence);
     // A key that may only issue can read this, and must not learn what a template hides.
     OptionalLong mark = plain ? listed.highWaterMark() : OptionalLong.empty();
     boolean local = consistency == Consistency.LOCAL;
@@ -80,5 +75,10 @@ public record CounterStatus(
         mark.isPresent() ? mark.getAsLong() : null,
         local ? null : raisedBySet,
         floor);
+  }
+
+  /** Returns whether a sequence can serve as a Redis key. */
+  static boolean isPlain(SequenceRule rule) {
+    return rule.template() == null && rule.step() == 1 && rule.mode() != SequenceMode.GAPLESS;
   }
 }

@@ -22,6 +22,7 @@ import io.tidemark.http.annotation.RequiresPermission;
 import io.tidemark.http.api.namespace.ContinueRequest;
 import io.tidemark.http.api.namespace.ContinuedLine;
 import io.tidemark.http.api.namespace.CounterStatus;
+import io.tidemark.http.api.namespace.DeletedCounter;
 import io.tidemark.http.api.namespace.HoldPage;
 import io.tidemark.http.api.namespace.LineEnd;
 import io.tidemark.http.api.namespace.RaiseRequest;
@@ -68,6 +69,15 @@ final class MarksResource {
         services.open(), exchange.context(), Requests.namespace(name), consistency);
   }
 
+  /** Get what remains of a deleted counter. Issuer nodes call this for their Redis port. */
+  @Get("/{name}/counter/deleted")
+  @Cost(Cost.Size.SMALL)
+  @RequiresPermission(value = Permission.READ, or = Permission.ISSUE)
+  @Errors(Code.NAMESPACE_NOT_FOUND)
+  DeletedCounter getDeletedCounter(Exchange exchange, @PathVariable String name) {
+    return DeletedCounter.read(services.open(), exchange.context(), Requests.namespace(name));
+  }
+
   /** Raise a sequence's high-water mark. */
   @Post("/{name}/raise")
   @Cost(Cost.Size.SMALL)
@@ -85,6 +95,7 @@ final class MarksResource {
     Code.SERIES_INVALID,
     Code.UNKNOWN_FEATURE,
     Code.LIMIT_REACHED,
+    Code.DISK_FULL,
     Code.IDEMPOTENCY_KEY_REUSED,
     Code.BOOKS_CLOSED
   })

@@ -30,6 +30,8 @@ import io.tidemark.node.issue.period.PeriodSpan;
 import io.tidemark.node.issue.support.SequencePrinting;
 import io.tidemark.node.log.ClientCommands;
 import io.tidemark.node.log.ClusterState;
+import io.tidemark.node.log.DiskGuard;
+import io.tidemark.node.log.TenantShares;
 import io.tidemark.node.service.request.Problem;
 import io.tidemark.node.service.request.ProblemException;
 import io.tidemark.node.service.request.RequestContext;
@@ -63,6 +65,8 @@ public final class MarkService {
   private final ClientCommands commands;
   private final Peers peers;
   private final ClusterState state;
+  private final TenantShares shares;
+  private final DiskGuard disk;
   private final InstantSource wall;
   private final SequencePrinting printing;
   private final LineEnds ends;
@@ -72,11 +76,15 @@ public final class MarkService {
       ClientCommands commands,
       Peers peers,
       ClusterState state,
+      TenantShares shares,
+      DiskGuard disk,
       InstantSource wall,
       SequencePrinting printing) {
     this.commands = commands;
     this.peers = peers;
     this.state = state;
+    this.shares = shares;
+    this.disk = disk;
     this.wall = wall;
     this.printing = printing;
     this.ends = new LineEnds(printing);
@@ -190,7 +198,24 @@ public final class MarkService {
     if (!isPlain(raise)) {
       requireRegister("a raise with a reason or a series");
     }
+    if (raise.reason().equals(GapRecord.REDIS_SET_REASON)) {
+      requireRoomForGap(context.tenant());
+    }
     return state.read(view -> raising(view, context.tenant(), name, raise));
+  }
+
+  /**
+   * Applications may send {@code SET} in a loop, and each leaves a gap record. This check comes
+   * before that of the namespace, so that a dry run can ask before a deleted key is revived.
+   */
+  private void requireRoomForGap(TenantId tenant) {
+    disk.requireRoom();
+    if (shares.isUsedUp(TenantShares.GAPS, tenant)) {
+      throw ProblemException.refused(
+          Problem.Code.LIMIT_REACHED,
+          "tenant %s has used up its share of the cluster's gap records, and each SET that raises a key adds one; use tidemark namespace raise, or else %s"
+              .formatted(tenant, shares.advice()));
+    }
   }
 
   private Raising raising(View view, TenantId tenant, NamespaceName name, Raise raise) {

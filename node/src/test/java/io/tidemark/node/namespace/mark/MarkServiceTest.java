@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.tidemark.core.line.GapRecord;
 import io.tidemark.core.line.LineCommand;
 import io.tidemark.core.namespace.NamespacePattern;
 import io.tidemark.core.namespace.NamespaceRecord;
@@ -332,5 +333,19 @@ final class MarkServiceTest {
       assertEquals(Code.UNKNOWN_FEATURE, problemOf(call).code());
     }
     assertEquals(proposed, early.log.submitted().size());
+  }
+
+  @Test
+  void theDiskReserveStopsARedisSetButNotAnOperator() {
+    node.put("invoices", SequenceRule.DEFAULT);
+    node.diskFull = Problem.refused(Problem.Code.DISK_FULL, "n1 has no space");
+    var set = new MarkService.Raise(Optional.empty(), "", 10, GapRecord.REDIS_SET_REASON);
+    var byOperator = new MarkService.Raise(Optional.empty(), "", 10, "recovery");
+
+    assertEquals(
+        node.diskFull,
+        assertThrows(ProblemException.class, () -> marks.raise(CONTEXT, NAME, set, null))
+            .problem());
+    assertEquals(10, marks.raise(CONTEXT, NAME, byOperator, null).to());
   }
 }

@@ -18,6 +18,8 @@ public final class TestingMarks {
             entry -> node.log.store().read(view -> Trial.apply(view, entry))),
         peers,
         node.state,
+        node.context.shares(),
+        node.context.disk(),
         node.clock,
         node.context.printing());
   }
