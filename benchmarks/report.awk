@@ -90,7 +90,7 @@ function durability(name) {
   if (group == "https") return name ~ /^HAProxy/ ? "none" : "windows: fsync of one process, before they are issued from"
   if (group == "archive") return (name ~ /uuid7$/ ? "windows: " : "") "fsync of a majority of 3" (name ~ /^sync/ ? ", and the store" : "")
   if (group == "registry" || name ~ /(full|empty) node$/) return "fsync of one process"
-  if (group == "paced" || group == "fair" || name ~ /^etcd|callers$/) return "fsync of a majority of 3"
+  if (group == "paced" || group == "refs" || group == "fair" || name ~ /^etcd|callers$/) return "fsync of a majority of 3"
   if (name ~ /monotonic|with a key|transactions/) return "fsync of a majority of 3"
   if (name ~ /appendfsync/) return "fsync of one process"
   if (name ~ /^PostgreSQL/) return "fsync of one process, once in 32 values"
@@ -205,6 +205,12 @@ END {
   compare_encrypted("bytes per document, encrypted to clear", "snapshot and checkpoint per document, bytes", "")
   compare("monotonic in the first 15 seconds to the version before, 9 callers", "cold\tmonotonic for 15 s, 9 callers", "cold\tmonotonic for 15 s, 9 callers, before", 3, "")
   compare("the same, 64 callers", "cold\tmonotonic for 15 s, 64 callers", "cold\tmonotonic for 15 s, 64 callers, before", 3, "")
+  of = "refs\tone caller, second minute"
+  compare("CPU time per ref to the version before, one caller", of, of ", before", 7, "0.65 or less of 1.2.0's")
+  compare("refs a second to the version before, one caller", of, of ", before", 3, "1.3 or more of 1.2.0's")
+  compare("the same, 64 callers", "refs\t64 callers", "refs\t64 callers, before", 3, "1.2 or more of 1.2.0's")
+  of = "refs\tten a second, first minute"
+  compare("p50 of ten refs a second to the version before", of, of ", before", 4, "0.7 or less of 1.2.0's")
   split("generate,namespace list,cluster status", command_rows, ",")
   for (i = 1; i <= 3; i++) {
     of = command_rows[i]
