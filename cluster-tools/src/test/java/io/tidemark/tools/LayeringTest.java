@@ -100,6 +100,8 @@ final class LayeringTest {
 
   private static final String HTTP = "io.tidemark.http..";
   private static final String REDIS = "io.tidemark.redis..";
+  private static final String IMPORTER = "io.tidemark.importer..";
+  private static final String FINDINGS = "io.tidemark.findings..";
   private static final String STORE = "io.tidemark.store..";
   private static final String ISSUING = "io.tidemark.node.issue..";
   private static final String LEASES = "io.tidemark.node.issue.lease..";
@@ -209,7 +211,7 @@ final class LayeringTest {
   static final ArchRule clientFacingCodeDependsOnNeitherRaftNorLmdb =
       noClasses()
           .that()
-          .resideInAnyPackage(HTTP, REDIS)
+          .resideInAnyPackage(HTTP, REDIS, IMPORTER, FINDINGS)
           .should()
           .dependOnClassesThat()
           .resideInAnyPackage(RAFT, LMDB);
@@ -219,7 +221,7 @@ final class LayeringTest {
   static final ArchRule clientFacingCodeCallsNoUnguardedService =
       noClasses()
           .that()
-          .resideInAnyPackage(HTTP, REDIS)
+          .resideInAnyPackage(HTTP, REDIS, IMPORTER, FINDINGS)
           .should()
           .accessClassesThat(
               type(IssuingService.class)
@@ -382,7 +384,8 @@ final class LayeringTest {
             PURE,
             PORTS,
             new String[] {
-              CLIENT, HTTP, REDIS, STORE, ISSUING, LEASES, CLOCK, SETTINGS, REQUESTS, RAFT, LMDB
+              CLIENT, HTTP, REDIS, IMPORTER, FINDINGS, STORE, ISSUING, LEASES, CLOCK, SETTINGS,
+              REQUESTS, RAFT, LMDB
             })
         .flatMap(Stream::of)
         .forEach(

@@ -2,7 +2,7 @@ package io.tidemark.server;
 
 import com.sun.management.HotSpotDiagnosticMXBean;
 import com.sun.management.VMOption;
-import io.tidemark.http.file.ContainerMemory;
+import io.tidemark.importer.ContainerMemory;
 import java.lang.management.ManagementFactory;
 import java.util.Optional;
 import java.util.concurrent.Executors;

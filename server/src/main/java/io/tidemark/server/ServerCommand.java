@@ -1,6 +1,6 @@
 package io.tidemark.server;
 
-import io.tidemark.http.file.ContainerMemory;
+import io.tidemark.importer.ContainerMemory;
 import io.tidemark.node.config.LoadedConfig;
 import io.tidemark.node.config.NodeConfig;
 import io.tidemark.server.command.ExitCode;

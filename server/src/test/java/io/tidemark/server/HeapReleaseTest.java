@@ -3,7 +3,7 @@ package io.tidemark.server;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.sun.management.VMOption.Origin;
-import io.tidemark.http.file.ContainerMemory.Usage;
+import io.tidemark.importer.ContainerMemory.Usage;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;

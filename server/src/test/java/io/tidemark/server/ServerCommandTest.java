@@ -2,7 +2,7 @@ package io.tidemark.server;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.tidemark.http.file.ContainerMemory.Usage;
+import io.tidemark.importer.ContainerMemory.Usage;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;

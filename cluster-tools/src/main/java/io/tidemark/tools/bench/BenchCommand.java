@@ -1,7 +1,7 @@
 package io.tidemark.tools.bench;
 
+import io.tidemark.findings.Tenths;
 import io.tidemark.http.api.id.GenerateRequest;
-import io.tidemark.http.check.Tenths;
 import io.tidemark.node.service.IssueRequest;
 import io.tidemark.server.command.ExitCode;
 import io.tidemark.tools.client.ApiCall;

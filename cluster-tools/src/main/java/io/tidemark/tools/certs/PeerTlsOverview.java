@@ -1,8 +1,8 @@
 package io.tidemark.tools.certs;
 
+import io.tidemark.findings.ClusterChecks;
 import io.tidemark.http.api.cluster.Cluster;
 import io.tidemark.http.api.cluster.Member;
-import io.tidemark.http.check.ClusterChecks;
 import io.tidemark.node.config.PeerTlsMode;
 import java.time.Instant;
 import java.util.ArrayList;

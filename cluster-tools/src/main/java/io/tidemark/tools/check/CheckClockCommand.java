@@ -1,8 +1,8 @@
 package io.tidemark.tools.check;
 
-import io.tidemark.http.check.CheckResult;
-import io.tidemark.http.check.CheckResult.Thresholds;
-import io.tidemark.http.check.ClusterChecks;
+import io.tidemark.findings.CheckResult;
+import io.tidemark.findings.CheckResult.Thresholds;
+import io.tidemark.findings.ClusterChecks;
 import io.tidemark.tools.client.ClientOptions;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;

@@ -1,6 +1,6 @@
 package io.tidemark.tools.check;
 
-import io.tidemark.http.check.CheckResult;
+import io.tidemark.findings.CheckResult;
 import picocli.CommandLine.Command;
 
 /** Groups the monitoring checks. */

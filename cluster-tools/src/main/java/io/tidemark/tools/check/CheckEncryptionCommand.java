@@ -1,9 +1,9 @@
 package io.tidemark.tools.check;
 
+import io.tidemark.findings.CheckResult;
+import io.tidemark.findings.CheckResult.Level;
+import io.tidemark.findings.ClusterChecks;
 import io.tidemark.http.api.cluster.EncryptionStatus;
-import io.tidemark.http.check.CheckResult;
-import io.tidemark.http.check.CheckResult.Level;
-import io.tidemark.http.check.ClusterChecks;
 import io.tidemark.tools.client.ApiCall;
 import io.tidemark.tools.client.ApiResult;
 import io.tidemark.tools.client.ClientOptions;

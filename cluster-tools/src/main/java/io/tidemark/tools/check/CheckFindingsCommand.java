@@ -1,11 +1,11 @@
 package io.tidemark.tools.check;
 
+import io.tidemark.findings.CheckResult;
+import io.tidemark.findings.CheckResult.Level;
+import io.tidemark.findings.CheckResult.Measure;
+import io.tidemark.findings.CheckResult.Thresholds;
+import io.tidemark.findings.Verdict;
 import io.tidemark.http.api.cluster.Findings;
-import io.tidemark.http.check.CheckResult;
-import io.tidemark.http.check.CheckResult.Level;
-import io.tidemark.http.check.CheckResult.Measure;
-import io.tidemark.http.check.CheckResult.Thresholds;
-import io.tidemark.http.check.Verdict;
 import io.tidemark.tools.client.ApiCall;
 import io.tidemark.tools.client.ApiResult;
 import io.tidemark.tools.client.ClientOptions;

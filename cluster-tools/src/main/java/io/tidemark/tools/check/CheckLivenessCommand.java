@@ -1,9 +1,9 @@
 package io.tidemark.tools.check;
 
-import io.tidemark.http.check.CheckResult;
-import io.tidemark.http.check.CheckResult.Level;
-import io.tidemark.http.check.CheckResult.Measure;
-import io.tidemark.http.check.CheckResult.Thresholds;
+import io.tidemark.findings.CheckResult;
+import io.tidemark.findings.CheckResult.Level;
+import io.tidemark.findings.CheckResult.Measure;
+import io.tidemark.findings.CheckResult.Thresholds;
 import io.tidemark.tools.client.ApiCall;
 import io.tidemark.tools.client.ApiClient;
 import io.tidemark.tools.client.ApiResult;

@@ -1,16 +1,16 @@
 package io.tidemark.tools.check;
 
+import io.tidemark.findings.CheckResult;
+import io.tidemark.findings.CheckResult.Level;
+import io.tidemark.findings.CheckResult.Measure;
+import io.tidemark.findings.CheckResult.Thresholds;
+import io.tidemark.findings.ClusterChecks;
+import io.tidemark.findings.Diagnosis;
+import io.tidemark.findings.MemberCondition;
+import io.tidemark.findings.Tenths;
+import io.tidemark.findings.Verdict;
 import io.tidemark.http.api.cluster.CommittedEntry;
 import io.tidemark.http.api.cluster.Findings.Finding;
-import io.tidemark.http.check.CheckResult;
-import io.tidemark.http.check.CheckResult.Level;
-import io.tidemark.http.check.CheckResult.Measure;
-import io.tidemark.http.check.CheckResult.Thresholds;
-import io.tidemark.http.check.ClusterChecks;
-import io.tidemark.http.check.Diagnosis;
-import io.tidemark.http.check.MemberCondition;
-import io.tidemark.http.check.Tenths;
-import io.tidemark.http.check.Verdict;
 import io.tidemark.tools.client.ApiCall;
 import io.tidemark.tools.client.ApiResult;
 import io.tidemark.tools.client.ClientOptions;

@@ -1,9 +1,9 @@
 package io.tidemark.tools.check;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.tidemark.http.check.CheckResult;
-import io.tidemark.http.check.CheckResult.Measure;
-import io.tidemark.http.check.Tenths;
+import io.tidemark.findings.CheckResult;
+import io.tidemark.findings.CheckResult.Measure;
+import io.tidemark.findings.Tenths;
 import io.tidemark.http.json.ApiJson;
 import io.tidemark.tools.client.ClientOptions;
 import io.tidemark.tools.output.CommandOutput;

@@ -1,8 +1,8 @@
 package io.tidemark.tools.cluster;
 
+import io.tidemark.findings.CheckResult.Level;
+import io.tidemark.findings.Verdict;
 import io.tidemark.http.api.cluster.Findings;
-import io.tidemark.http.check.CheckResult.Level;
-import io.tidemark.http.check.Verdict;
 import io.tidemark.server.command.ExitCode;
 import io.tidemark.tools.client.ApiCall;
 import io.tidemark.tools.client.ApiResult;

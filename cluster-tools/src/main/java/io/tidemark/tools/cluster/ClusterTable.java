@@ -1,10 +1,10 @@
 package io.tidemark.tools.cluster;
 
+import io.tidemark.findings.MemberCondition;
 import io.tidemark.http.api.cluster.Cluster;
 import io.tidemark.http.api.cluster.IssuerProcess;
 import io.tidemark.http.api.cluster.JoiningMember;
 import io.tidemark.http.api.cluster.Member;
-import io.tidemark.http.check.MemberCondition;
 import io.tidemark.node.config.HostPort;
 import io.tidemark.node.service.ClockOffset;
 import io.tidemark.tools.certs.PeerTlsOverview;

@@ -1,10 +1,10 @@
 package io.tidemark.tools.cluster;
 
+import io.tidemark.findings.ClusterChecks;
 import io.tidemark.http.api.ProblemDetails;
 import io.tidemark.http.api.cluster.AddRequest;
 import io.tidemark.http.api.cluster.Cluster;
 import io.tidemark.http.api.cluster.MemberChangeResponse;
-import io.tidemark.http.check.ClusterChecks;
 import io.tidemark.server.command.ExitCode;
 import io.tidemark.tools.client.ApiCall;
 import io.tidemark.tools.client.ApiClient;

@@ -1,7 +1,7 @@
 package io.tidemark.tools.cluster;
 
+import io.tidemark.findings.Verdict;
 import io.tidemark.http.api.cluster.Findings;
-import io.tidemark.http.check.Verdict;
 import io.tidemark.tools.client.ApiCall;
 import io.tidemark.tools.client.ApiClient;
 import io.tidemark.tools.client.ApiResult;

@@ -1,7 +1,7 @@
 package io.tidemark.tools.document;
 
-import io.tidemark.http.file.document.FileOptions;
-import io.tidemark.http.file.table.FileContent;
+import io.tidemark.importer.document.FileOptions;
+import io.tidemark.importer.table.FileContent;
 import io.tidemark.tools.client.MayBeEmpty;
 import java.io.FileInputStream;
 import java.io.IOException;

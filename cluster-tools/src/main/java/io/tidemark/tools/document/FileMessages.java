@@ -5,7 +5,7 @@ import io.tidemark.http.api.file.ImportPreview;
 import io.tidemark.http.api.file.RowProblem;
 import io.tidemark.http.api.file.SkippedRows;
 import io.tidemark.http.api.file.SuggestedOption;
-import io.tidemark.http.file.table.Cells;
+import io.tidemark.importer.table.Cells;
 import io.tidemark.server.command.ExitCode;
 import io.tidemark.tools.client.Failure;
 import io.tidemark.tools.output.Columns;

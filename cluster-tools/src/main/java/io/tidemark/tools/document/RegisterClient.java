@@ -7,7 +7,7 @@ import io.tidemark.http.api.id.ListedDocument;
 import io.tidemark.http.api.namespace.ImportRequest;
 import io.tidemark.http.api.namespace.ImportResult;
 import io.tidemark.http.api.namespace.Namespace;
-import io.tidemark.http.file.RegisterAccess;
+import io.tidemark.importer.RegisterAccess;
 import io.tidemark.node.register.document.DocumentService;
 import io.tidemark.server.command.ExitCode;
 import io.tidemark.tools.client.ApiCall;

@@ -1,7 +1,7 @@
 package io.tidemark.tools.document;
 
 import io.tidemark.http.api.file.SuggestedOption;
-import io.tidemark.http.file.table.Cells;
+import io.tidemark.importer.table.Cells;
 import io.tidemark.tools.output.ShellWords;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,0 +1,413 @@
+package io.tidemark.findings;
+
+import io.tidemark.access.AccessMode;
+import io.tidemark.findings.CheckResult.Measure;
+import io.tidemark.findings.CheckResult.Thresholds;
+import io.tidemark.http.api.cluster.Cluster;
+import io.tidemark.http.api.cluster.EncryptionStatus;
+import io.tidemark.http.api.cluster.Findings;
+import io.tidemark.http.api.cluster.Findings.Severity;
+import io.tidemark.http.api.cluster.LimitsReport;
+import io.tidemark.http.api.cluster.Member;
+import io.tidemark.node.cluster.peer.CertificateValidity;
+import io.tidemark.node.cluster.peer.NodeTraffic;
+import io.tidemark.node.operate.ClusterObservation.Overview;
+import io.tidemark.node.operate.StateReport;
+import io.tidemark.node.recovery.archive.HistoryStatus;
+import io.tidemark.node.recovery.archive.admin.ArchiveService;
+import io.tidemark.node.service.ClockOffset;
+import io.tidemark.node.service.request.Caller;
+import java.time.Instant;
+import java.util.List;
+import java.util.function.BiFunction;
+import org.jspecify.annotations.Nullable;
+
+/** Runs all checks with their default thresholds, and adds advice to what they find. */
+public final class Diagnosis {
+
+  private static final Thresholds LAG =
+      new Thresholds(ClusterChecks.LAG_WARNING, ClusterChecks.LAG_CRITICAL);
+  private static final Thresholds CLOCK =
+      new Thresholds(ClusterChecks.CLOCK_WARNING, ClusterChecks.CLOCK_CRITICAL);
+  private static final Thresholds FULL =
+      new Thresholds(ClusterChecks.DISK_WARNING, ClusterChecks.DISK_CRITICAL);
+
+  private final Cluster cluster;
+  private final ClusterChecks checks;
+  private final FindingList found;
+  private final Instant now;
+
+  /**
+   * Checks the members.
+   *
+   * @param httpsEnd when this node's HTTPS certificate expires; null without one
+   */
+  public Diagnosis(Cluster cluster, @Nullable Instant httpsEnd, Instant now) {
+    this.cluster = cluster;
+    this.now = now;
+    this.checks = new ClusterChecks(cluster);
+    this.found = new FindingList(hasQuorum());
+    checkQuorum();
+    checkMembers();
+    checkMetrics();
+    checkHistory();
+    checkCertificates(httpsEnd, now);
+    checkZones();
+    checkAccess();
+  }
+
+  /** Checks what the nodes measure about their disks, the network and their requests. */
+  public void checkNodes(Overview overview, List<NodeTraffic> traffic) {
+    ProgressFindings.add(found, overview.members());
+    TrafficFindings.checkIssuerClocks(found, traffic);
+    TrafficFindings.checkRequests(found, traffic);
+    if (hasQuorum()) {
+      TrafficFindings.checkIssuers(
+          found, overview.issuers(), traffic, overview.replicatedTimeMillis());
+    }
+  }
+
+  /** Checks the replicated state. Names only what the caller may see. */
+  public void checkState(StateReport state, Caller caller) {
+    for (Measure use : checks.limitUse(FULL, LimitsReport.of(state.limits()))) {
+      found.addIfBad(
+          FULL.of(use.value()),
+          "limits",
+          null,
+          "%s%% of the limit of %s is used"
+              .formatted(Tenths.plain(use.value()), use.label().replace('_', ' ')),
+          limitRemedy(use.label()));
+    }
+    found.otherwiseOk("limits", "The state and its history are within their limits");
+    NamespaceFindings.add(found, state.risks(), caller);
+    CompensationFindings.add(found, state, caller);
+    TenantFindings.add(found, state.tenants(), caller, now);
+  }
+
+  private Remedy limitRemedy(String limit) {
+    return switch (limit) {
+      case "rows" ->
+          Remedy.of(
+              "The state stops growing at this limit. Stop creating namespaces and series;"
+                  + " deleting them frees no rows");
+      case "documents", "transactions", "idempotency_records" ->
+          found.needingQuorum(
+              "Make sure that the disks have room, and raise the limit",
+              "tidemark cluster limits set --%s NEW_LIMIT".formatted(limit.replace('_', '-')));
+      case "gaps" -> limitRemedy("documents");
+      default ->
+          found.needingQuorum(
+              "This limit can't be set. Remove what is unused, or put new tenants on another"
+                  + " cluster. To see all limits",
+              "tidemark cluster limits");
+    };
+  }
+
+  /** Checks the keys of a cluster that is encrypted. */
+  public void checkEncryption(EncryptionStatus status) {
+    CheckResult result = ClusterChecks.encryption(status);
+    found.addIfBad(
+        result.level(),
+        result.check(),
+        null,
+        "Encryption is " + result.summary(),
+        Remedy.run("Follow the progress", "tidemark encryption status"));
+    found.otherwiseOk(result.check(), capitalized(result.summary()));
+  }
+
+  /** Checks the archive, if it is enabled or this node has a location for it. */
+  public void checkArchive(ArchiveService.Status status, boolean configured) {
+    ArchiveFindings.add(found, status, cluster.members(), configured, now);
+  }
+
+  /** Checks that the cluster and its archive belong together. */
+  public void checkRollback(HistoryStatus status) {
+    RollbackFindings.add(found, status);
+  }
+
+  /** Returns what the checks have found. */
+  public Findings findings() {
+    return found.toFindings();
+  }
+
+  /** Returns whether a majority of the voters responds, and one of them leads. */
+  public boolean hasQuorum() {
+    return hasMajority() && cluster.leader() != null;
+  }
+
+  private boolean hasMajority() {
+    return 2 * checks.silentVoters().size() < checks.voters().size();
+  }
+
+  private boolean majorityHasLeader() {
+    return checks.voters().stream()
+        .filter(voter -> "leader".equals(voter.raftRole()))
+        .anyMatch(leader -> 2 * votersLedBy(leader) > checks.voters().size());
+  }
+
+  private long votersLedBy(Member leader) {
+    return checks.voters().stream().filter(voter -> leader.name().equals(voter.leader())).count();
+  }
+
+  private void checkQuorum() {
+    int voters = checks.voters().size();
+    String responding =
+        "%d of %d voters respond".formatted(voters - checks.silentVoters().size(), voters);
+    if (!hasMajority()) {
+      found.add(
+          Severity.CRITICAL,
+          "quorum",
+          null,
+          "There is no quorum: only %s to %s".formatted(responding, cluster.self()),
+          Remedy.run(
+              "Start %s, or repair the network. Nodes stop issuing IDs without a quorum. If most voters have lost their disks, restore the cluster from its archive, or from a stopped survivor"
+                  .formatted(String.join(" and ", checks.silentVoters())),
+              "tidemark snapshot save FILE --data-dir DIR"));
+    } else if (!hasQuorum() && majorityHasLeader()) {
+      found.add(
+          Severity.WARNING,
+          "quorum",
+          cluster.self(),
+          "%s knows no leader, but a majority of the voters has one".formatted(cluster.self()),
+          "If this lasts, check its disk and its network");
+    } else if (!hasQuorum()) {
+      found.add(
+          Severity.CRITICAL,
+          "quorum",
+          null,
+          "%s, but %s knows no leader".formatted(responding, cluster.self()),
+          "An election takes a few seconds. If this lasts, read the voters' logs");
+    } else if (voters == 2) {
+      found.add(
+          Severity.WARNING,
+          "quorum",
+          null,
+          "The cluster has only two voters, and loses its quorum if either fails",
+          Remedy.run(
+              "Finish the rejoin or replacement of the third voter, or add one",
+              "tidemark member add NEW_NAME NEW_RAFT_ADDRESS"));
+    }
+    found.otherwiseOk("quorum", "%s, and %s leads".formatted(responding, cluster.leader()));
+  }
+
+  private void checkMembers() {
+    for (Member member : cluster.members()) {
+      String name = member.name();
+      switch (MemberCondition.of(member)) {
+        case AWAITS_REJOIN ->
+            warnOf(
+                name,
+                "has lost its data and waits to be rejoined",
+                found.needingQuorum("Run", "tidemark member rejoin " + name));
+        case SILENT -> warnOf(name, "doesn't respond", revival(member));
+        case DRAINED -> warnOfDrained(member);
+        case UNREADY ->
+            warnOf(
+                name,
+                "is not ready" + (member.trouble() == null ? "" : ": " + member.trouble()),
+                Remedy.of("If this lasts, read its log"));
+        case READY -> {}
+      }
+    }
+    found.otherwiseOk("members", "Every member is ready");
+    checks
+        .loneFounders()
+        .forEach(
+            (name, risk) ->
+                found.add(
+                    Severity.WARNING,
+                    "peers",
+                    name,
+                    capitalized(risk),
+                    capitalized(checks.loneFounderAdvice())));
+  }
+
+  private void warnOfDrained(Member member) {
+    String condition = "is drained and issues no IDs";
+    String undrain = "tidemark node undrain " + member.name();
+    if (!member.name().equals(cluster.leader())) {
+      warnOf(member.name(), condition, Remedy.run("After the maintenance, run", undrain));
+    } else if (isSoleWriter(member)) {
+      warnOf(
+          member.name(),
+          condition + ", but leads because no voter that serves can write the archive",
+          Remedy.run(
+              "Don't stop it until another voter can write. To end the drain, run", undrain));
+    } else {
+      warnOf(
+          member.name(),
+          condition + ", but leads until a healthy voter that serves can take over",
+          Remedy.run("After the maintenance, run", undrain));
+    }
+  }
+
+  private boolean isSoleWriter(Member member) {
+    List<Member> serving =
+        checks.voters().stream()
+            .filter(voter -> MemberCondition.of(voter) == MemberCondition.READY)
+            .toList();
+    return member.archiveFault() == null
+        && !serving.isEmpty()
+        && serving.stream().allMatch(voter -> voter.archiveFault() != null);
+  }
+
+  /** Membership can change only with a quorum. */
+  private Remedy revival(Member member) {
+    String start = "Start it, or check the network to " + member.raftAddress();
+    return hasQuorum()
+        ? Remedy.run(
+            start + ". If it is gone for good",
+            "tidemark member replace %s NEW_NAME NEW_RAFT_ADDRESS".formatted(member.name()))
+        : Remedy.of(start);
+  }
+
+  private void warnOf(String member, String condition, Remedy remedy) {
+    found.add(Severity.WARNING, "members", member, member + " " + condition, remedy);
+  }
+
+  private void checkMetrics() {
+    checkMetric(
+        "lag",
+        MemberMetric.LAG,
+        LAG,
+        (name, value) -> "%s is %s entries behind".formatted(name, Tenths.plain(value)),
+        "It may be catching up after a restart. If the lag grows, check its disk, CPU and network");
+    found.otherwiseOk("lag", "The members that respond are up to date");
+    checkMetric(
+        "clock",
+        MemberMetric.CLOCK,
+        CLOCK,
+        (name, value) ->
+            "The clock of %s is off by %s"
+                .formatted(name, new ClockOffset(value.longValue()).amount()),
+        "Check its time synchronisation");
+    TimeFault.find(cluster, checks.voters())
+        .ifPresent(
+            fault ->
+                found.add(
+                    Severity.CRITICAL,
+                    "clock",
+                    null,
+                    capitalized(fault.summary()),
+                    fault.remedy()));
+    found.otherwiseOk("clock", "The clocks of the members that respond agree");
+    checkMetric(
+        "disk",
+        MemberMetric.DISK,
+        FULL,
+        (name, value) -> "The disk of %s is %s%% full".formatted(name, Tenths.plain(value)),
+        "Free some space or enlarge the disk. A node halts when it can't write");
+    checkMetric(
+        "disk",
+        MemberMetric.MAP,
+        FULL,
+        (name, value) -> "The live store of %s is %s%% full".formatted(name, Tenths.plain(value)),
+        "Restart the node, which rebuilds its live store");
+    found.otherwiseOk("disk", "The members that respond have enough disk space");
+  }
+
+  private void checkMetric(
+      String check,
+      MemberMetric metric,
+      Thresholds thresholds,
+      BiFunction<String, Double, String> message,
+      String advice) {
+    for (Member member : cluster.members()) {
+      double value = metric.number().applyAsDouble(member);
+      found.addIfBad(
+          thresholds.of(value),
+          check,
+          member.name(),
+          message.apply(member.name(), value),
+          Remedy.of(advice));
+    }
+  }
+
+  private void checkHistory() {
+    checks
+        .historyMismatches()
+        .forEach(
+            (name, mismatch) ->
+                found.add(
+                    Severity.CRITICAL,
+                    "history",
+                    name,
+                    capitalized(mismatch),
+                    "Save a backup from each member. Then start any missing voters, so that a"
+                        + " majority decides"));
+    found.otherwiseOk("history", "No member reports a history that differs");
+  }
+
+  private void checkCertificates(@Nullable Instant httpsEnd, Instant now) {
+    checks
+        .expiringCertificates(now)
+        .forEach(
+            (name, validity) ->
+                addExpiry(
+                    "peer",
+                    name,
+                    validity,
+                    Remedy.run(
+                        "Replace its CA if that is what expires. Otherwise run",
+                        "tidemark certs renew " + name)));
+    CertificateValidity https = httpsEnd == null ? null : new CertificateValidity(httpsEnd, now);
+    if (https != null && https.isRenewalDue()) {
+      addExpiry(
+          "HTTPS",
+          cluster.self(),
+          https,
+          Remedy.of(
+              "Replace its certificate and key files, which it reloads within a minute. Check the"
+                  + " other nodes too"));
+    }
+    found.otherwiseOk(
+        "certificates",
+        https == null
+            ? "No peer certificate is due for renewal"
+            : "Neither a peer certificate nor this node's HTTPS certificate is due for renewal");
+  }
+
+  private void addExpiry(String use, String node, CertificateValidity validity, Remedy remedy) {
+    found.add(
+        validity.end().isBefore(validity.now()) ? Severity.CRITICAL : Severity.WARNING,
+        "certificates",
+        node,
+        "The %s certificate of %s %s".formatted(use, node, validity),
+        remedy);
+  }
+
+  /** A silent voter reports no zone, and has a finding of its own. */
+  private void checkZones() {
+    if (checks.silentVoters().isEmpty()) {
+      CheckResult result = checks.zones();
+      found.addIfBad(
+          result.level(),
+          result.check(),
+          null,
+          capitalized(result.summary()),
+          Remedy.of(
+              "Spread the voters over at least three zones, and give them all the same preferred"
+                  + " leader zone or none"));
+      found.otherwiseOk(result.check(), capitalized(result.summary()));
+    }
+  }
+
+  private void checkAccess() {
+    String mode = cluster.access();
+    if (AccessMode.ENFORCE.word().equals(mode)) {
+      found.otherwiseOk("access", "Access control is enforced");
+    } else if (mode != null) {
+      found.add(
+          Severity.WARNING,
+          "access",
+          null,
+          "Access control is not enforced (mode %s): anyone who reaches a node can issue IDs and change the cluster"
+              .formatted(mode),
+          found.needingQuorum("Unless the network is trusted, run", "tidemark access enable"));
+    }
+  }
+
+  static String capitalized(String text) {
+    return Character.toUpperCase(text.charAt(0)) + text.substring(1);
+  }
+}

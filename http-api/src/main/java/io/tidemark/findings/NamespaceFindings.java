@@ -1,0 +1,106 @@
+package io.tidemark.findings;
+
+import io.tidemark.access.Permission;
+import io.tidemark.core.value.NamespaceKey;
+import io.tidemark.http.api.cluster.Findings.Severity;
+import io.tidemark.node.namespace.RuleFix;
+import io.tidemark.node.operate.StateReport.Cause;
+import io.tidemark.node.operate.StateReport.Risk;
+import io.tidemark.node.service.request.Caller;
+import java.util.List;
+
+/** Describes the namespaces that need attention. */
+final class NamespaceFindings {
+
+  private static final String CHECK = "namespaces";
+
+  /** Further namespaces with the same cause are only counted. */
+  private static final int NAMED_MAX = 10;
+
+  private NamespaceFindings() {}
+
+  static void add(FindingList found, List<Risk> risks, Caller caller) {
+    for (Cause cause : Cause.values()) {
+      Severity severity = cause.blocks() ? Severity.CRITICAL : Severity.WARNING;
+      List<Risk> all = risks.stream().filter(risk -> risk.cause() == cause).toList();
+      List<Risk> named =
+          all.stream()
+              .filter(risk -> maySeeName(caller, risk.namespace()))
+              .limit(NAMED_MAX)
+              .toList();
+      for (Risk risk : named) {
+        Subject subject = Subject.namespace(caller, risk.namespace(), risk.end().orElse(null));
+        String name = risk.namespace().name().value();
+        found.addAbout(
+            subject,
+            severity,
+            CHECK,
+            "Namespace %s%s is %s".formatted(name, subject.ofTenant(), condition(cause)),
+            advice(found, risk, caller, name + subject.tenantOption()));
+      }
+      int others = all.size() - named.size();
+      if (others > 0) {
+        found.add(
+            severity,
+            CHECK,
+            null,
+            "%d %s%s %s"
+                .formatted(
+                    others,
+                    named.isEmpty() ? "" : "more ",
+                    others == 1 ? "namespace is" : "namespaces are",
+                    condition(cause)),
+            Remedy.run(
+                named.size() == NAMED_MAX
+                    ? "Fix those that are named, and then list the next"
+                    : "For the names, use a key with the role operator or root",
+                "tidemark cluster findings"));
+      }
+    }
+    found.otherwiseOk(CHECK, "No namespace is on hold or near its end");
+  }
+
+  /** An operator also sees the names of all tenants' namespaces in the request log. */
+  private static boolean maySeeName(Caller caller, NamespaceKey key) {
+    return caller.grants().allow(Permission.OPERATE, null) || mayRead(caller, key);
+  }
+
+  private static boolean mayRead(Caller caller, NamespaceKey key) {
+    return caller.grants().isRoot()
+        || (key.tenant().equals(caller.tenant()) && caller.may(Permission.READ, key.name()));
+  }
+
+  private static String condition(Cause cause) {
+    return switch (cause) {
+      case HELD -> "on hold after a restore";
+      case EXHAUSTED -> "out of values";
+      case RETENTION_SHORTENS -> "about to lose documents to a shorter retention";
+      case FEW_VALUES -> "running out of values";
+      case LAYOUT_ENDS -> "running out of time bits";
+      case WEEK_YEAR ->
+          "using YYYY or YY without a week, which can print the wrong year around 1 January";
+    };
+  }
+
+  private static Remedy advice(FindingList found, Risk risk, Caller caller, String target) {
+    return switch (risk.cause()) {
+      case HELD ->
+          found.needingQuorum(
+              "Find the last numbers that were issued, and state them",
+              "tidemark namespace resume %s --after LAST_ID".formatted(target));
+      case EXHAUSTED, FEW_VALUES, RETENTION_SHORTENS, WEEK_YEAR -> {
+        RuleFix fix = risk.fix().orElseThrow();
+        yield change(found, mayRead(caller, risk.namespace()) ? fix : fix.withoutValues(), target);
+      }
+      case LAYOUT_ENDS -> Remedy.of("Move its clients to a namespace with another layout");
+    };
+  }
+
+  private static Remedy change(FindingList found, RuleFix fix, String target) {
+    String advice = Diagnosis.capitalized(fix.advice());
+    return fix.fields().isEmpty()
+        ? Remedy.of(advice)
+        : found.needingQuorum(
+            advice, "tidemark namespace set %s %s".formatted(target, fix.arguments()));
+  }
+}

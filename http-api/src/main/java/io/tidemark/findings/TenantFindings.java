@@ -1,0 +1,58 @@
+package io.tidemark.findings;
+
+import io.tidemark.http.api.cluster.Findings.Severity;
+import io.tidemark.node.operate.TenantReport;
+import io.tidemark.node.operate.TenantReport.KeyExpiry;
+import io.tidemark.node.operate.TenantReport.QuotaUse;
+import io.tidemark.node.service.request.Caller;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+
+/** Warns of API keys that expire soon, and of quotas that are nearly used up. */
+final class TenantFindings {
+
+  private static final Duration KEY_NOTICE = Duration.ofDays(7);
+  private static final double QUOTA_SHARE_MAX = 0.9;
+
+  /** Each check reports only its most urgent findings. */
+  private static final int FINDINGS_MAX = 10;
+
+  private TenantFindings() {}
+
+  static void add(FindingList found, TenantReport report, Caller caller, Instant now) {
+    report.keys().stream()
+        .filter(key -> key.end().isBefore(now.plus(KEY_NOTICE)))
+        .limit(FINDINGS_MAX)
+        .forEach(key -> addKey(found, key, caller));
+    report.quotas().stream()
+        .filter(use -> use.share() > QUOTA_SHARE_MAX)
+        .limit(FINDINGS_MAX)
+        .forEach(use -> addQuota(found, use, caller));
+  }
+
+  private static void addKey(FindingList found, KeyExpiry key, Caller caller) {
+    Subject subject = Subject.tenant(caller, key.tenant());
+    found.addAbout(
+        subject,
+        Severity.WARNING,
+        "keys",
+        "An API key%s expires at %s"
+            .formatted(subject.ofTenant(), key.end().truncatedTo(ChronoUnit.SECONDS)),
+        found.needingQuorum(
+            "Give its users a new key, and then revoke it. To find it",
+            "tidemark key list" + subject.tenantOption()));
+  }
+
+  private static void addQuota(FindingList found, QuotaUse use, Caller caller) {
+    found.addAbout(
+        Subject.tenant(caller, use.tenant()),
+        Severity.WARNING,
+        "quotas",
+        "Tenant %s has used %d of its quota of %d (%s)"
+            .formatted(use.tenant(), use.used(), use.max(), use.quota().word()),
+        found.needingQuorum(
+            "If it needs more, set all of its limits again with 'tidemark tenant put'. To see them",
+            "tidemark tenant get " + use.tenant()));
+  }
+}

@@ -1,8 +1,0 @@
-package io.tidemark.http.file.document;
-
-/** What a status word says about a row. */
-enum RowState {
-  ISSUED,
-  CANCELLED,
-  SKIP
-}

@@ -1,5 +1,0 @@
-/** Finds the documents in a table, as people and accounting systems save it. */
-@NullMarked
-package io.tidemark.http.file.document;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Imports a file into a register, or compares the two, for both the CLI and the upload routes. */
-@NullMarked
-package io.tidemark.http.file;
-
-import org.jspecify.annotations.NullMarked;

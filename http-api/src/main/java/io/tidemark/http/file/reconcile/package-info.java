@@ -1,5 +1,0 @@
-/** Compares the documents of a file with those of a register, in bounded memory. */
-@NullMarked
-package io.tidemark.http.file.reconcile;
-
-import org.jspecify.annotations.NullMarked;

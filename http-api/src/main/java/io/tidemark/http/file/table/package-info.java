@@ -1,5 +1,0 @@
-/** Streams the rows of CSV files, text lists and workbooks, without knowing what they mean. */
-@NullMarked
-package io.tidemark.http.file.table;
-
-import org.jspecify.annotations.NullMarked;

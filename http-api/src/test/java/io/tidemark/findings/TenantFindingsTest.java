@@ -1,0 +1,44 @@
+package io.tidemark.findings;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.tidemark.core.value.TenantId;
+import io.tidemark.node.operate.TenantReport;
+import io.tidemark.node.operate.TenantReport.KeyExpiry;
+import io.tidemark.node.operate.TenantReport.Quota;
+import io.tidemark.node.operate.TenantReport.QuotaUse;
+import io.tidemark.node.service.request.Caller;
+import java.time.Instant;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+final class TenantFindingsTest {
+
+  @Test
+  void onlyKeysAndQuotasNearTheirEndAreReported() {
+    TenantId bakery = new TenantId("bakery");
+    TenantReport report =
+        new TenantReport(
+            List.of(
+                new QuotaUse(bakery, Quota.IDS_PER_DAY, 91, 100),
+                new QuotaUse(bakery, Quota.NAMESPACES, 9, 10)),
+            List.of(
+                new KeyExpiry(bakery, Instant.parse("2026-01-03T00:00:00Z")),
+                new KeyExpiry(TenantId.DEFAULT, Instant.parse("2026-01-09T00:00:00Z"))));
+    FindingList found = new FindingList(true);
+
+    TenantFindings.add(found, report, Caller.ANYONE, Instant.parse("2026-01-01T00:00:00Z"));
+
+    assertEquals(
+        List.of(
+            List.of(
+                "An API key of tenant bakery expires at 2026-01-03T00:00:00Z",
+                "tidemark key list --tenant bakery"),
+            List.of(
+                "Tenant bakery has used 91 of its quota of 100 (ids_per_day)",
+                "tidemark tenant get bakery")),
+        found.toFindings().findings().stream()
+            .map(each -> List.of(each.message(), String.valueOf(each.command())))
+            .toList());
+  }
+}
