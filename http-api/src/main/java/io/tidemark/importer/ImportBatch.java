@@ -4,7 +4,7 @@ import static io.tidemark.http.json.ApiJson.emptyToNull;
 
 import io.tidemark.core.value.FieldFault;
 import io.tidemark.core.value.FieldFault.RowCode;
-import io.tidemark.http.api.namespace.ImportRequest;
+import io.tidemark.http.api.register.ImportRequest;
 import io.tidemark.http.problem.ServerLimits;
 import io.tidemark.importer.document.DocumentRow;
 import io.tidemark.importer.document.FileOptions;

@@ -2,8 +2,8 @@ package io.tidemark.importer;
 
 import io.tidemark.http.api.file.FileImportReport;
 import io.tidemark.http.api.file.ImportPreview;
-import io.tidemark.http.api.namespace.ImportResult;
-import io.tidemark.http.api.namespace.ImportResult.ImportedLine;
+import io.tidemark.http.api.register.ImportResult;
+import io.tidemark.http.api.register.ImportResult.ImportedLine;
 import io.tidemark.importer.document.FileFindings;
 import java.util.List;
 import java.util.Map;

@@ -1,10 +1,10 @@
 package io.tidemark.importer;
 
 import io.tidemark.core.value.FieldFault;
-import io.tidemark.http.api.id.ListedDocument;
-import io.tidemark.http.api.namespace.ImportRequest;
-import io.tidemark.http.api.namespace.ImportResult;
 import io.tidemark.http.api.namespace.Namespace;
+import io.tidemark.http.api.register.ImportRequest;
+import io.tidemark.http.api.register.ImportResult;
+import io.tidemark.http.api.register.ListedDocument;
 import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;

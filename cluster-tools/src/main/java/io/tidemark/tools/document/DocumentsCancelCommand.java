@@ -1,7 +1,7 @@
 package io.tidemark.tools.document;
 
 import io.tidemark.http.api.ProblemDetails;
-import io.tidemark.http.api.id.CancelRequest;
+import io.tidemark.http.api.register.CancelRequest;
 import io.tidemark.http.api.transaction.Reason;
 import io.tidemark.node.service.request.Problem;
 import io.tidemark.tools.client.ApiCall;

@@ -1,7 +1,7 @@
 package io.tidemark.tools.document;
 
-import io.tidemark.http.api.id.DocumentPage;
-import io.tidemark.http.api.id.ListedDocument;
+import io.tidemark.http.api.register.DocumentPage;
+import io.tidemark.http.api.register.ListedDocument;
 import io.tidemark.http.csv.CsvTable;
 import io.tidemark.server.command.ExitCode;
 import io.tidemark.tools.client.ClientOptions;

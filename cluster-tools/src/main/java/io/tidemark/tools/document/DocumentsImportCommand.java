@@ -3,7 +3,7 @@ package io.tidemark.tools.document;
 import io.tidemark.http.api.file.FileImportReport;
 import io.tidemark.http.api.file.ImportPreview;
 import io.tidemark.http.api.file.RowProblem;
-import io.tidemark.http.api.namespace.ImportResult;
+import io.tidemark.http.api.register.ImportResult;
 import io.tidemark.http.json.ApiJson;
 import io.tidemark.importer.ContainerMemory;
 import io.tidemark.importer.FileImport;

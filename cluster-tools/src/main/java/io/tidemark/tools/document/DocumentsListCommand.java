@@ -1,8 +1,8 @@
 package io.tidemark.tools.document;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
-import io.tidemark.http.api.id.DocumentPage;
-import io.tidemark.http.api.id.ListedDocument;
+import io.tidemark.http.api.register.DocumentPage;
+import io.tidemark.http.api.register.ListedDocument;
 import io.tidemark.tools.client.ClientOptions;
 import io.tidemark.tools.output.Pages;
 import java.util.List;

@@ -2,11 +2,11 @@ package io.tidemark.tools.document;
 
 import io.tidemark.core.value.FieldFault;
 import io.tidemark.http.api.ProblemDetails;
-import io.tidemark.http.api.id.DocumentPage;
-import io.tidemark.http.api.id.ListedDocument;
-import io.tidemark.http.api.namespace.ImportRequest;
-import io.tidemark.http.api.namespace.ImportResult;
 import io.tidemark.http.api.namespace.Namespace;
+import io.tidemark.http.api.register.DocumentPage;
+import io.tidemark.http.api.register.ImportRequest;
+import io.tidemark.http.api.register.ImportResult;
+import io.tidemark.http.api.register.ListedDocument;
 import io.tidemark.importer.RegisterAccess;
 import io.tidemark.node.register.document.DocumentService;
 import io.tidemark.server.command.ExitCode;

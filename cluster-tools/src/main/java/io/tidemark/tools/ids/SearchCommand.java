@@ -2,9 +2,9 @@ package io.tidemark.tools.ids;
 
 import io.tidemark.http.api.cluster.LoggedRequest;
 import io.tidemark.http.api.event.Event;
-import io.tidemark.http.api.id.Document;
 import io.tidemark.http.api.id.IdReading;
-import io.tidemark.http.api.namespace.Gap;
+import io.tidemark.http.api.register.Document;
+import io.tidemark.http.api.register.Gap;
 import io.tidemark.http.api.search.SearchMatch;
 import io.tidemark.http.api.search.SearchResult;
 import io.tidemark.http.api.search.SearchedNumber;

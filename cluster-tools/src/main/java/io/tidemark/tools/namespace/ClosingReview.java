@@ -1,8 +1,8 @@
 package io.tidemark.tools.namespace;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.tidemark.http.api.namespace.Gap;
-import io.tidemark.http.api.namespace.GapReport;
+import io.tidemark.http.api.register.Gap;
+import io.tidemark.http.api.register.GapReport;
 import io.tidemark.http.api.transaction.TransactionPage;
 import io.tidemark.http.json.ApiJson;
 import io.tidemark.tools.client.ApiCall;

@@ -1,8 +1,8 @@
 package io.tidemark.tools.namespace;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
-import io.tidemark.http.api.namespace.Gap;
-import io.tidemark.http.api.namespace.GapReport;
+import io.tidemark.http.api.register.Gap;
+import io.tidemark.http.api.register.GapReport;
 import io.tidemark.http.csv.CsvTable;
 import io.tidemark.tools.client.ApiCall;
 import io.tidemark.tools.client.ClientOptions;

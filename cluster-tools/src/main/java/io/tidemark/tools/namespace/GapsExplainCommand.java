@@ -1,6 +1,6 @@
 package io.tidemark.tools.namespace;
 
-import io.tidemark.http.api.namespace.ExplainRequest;
+import io.tidemark.http.api.register.ExplainRequest;
 import io.tidemark.tools.client.ApiCall;
 import io.tidemark.tools.client.ClientOptions;
 import io.tidemark.tools.client.MayBeEmpty;

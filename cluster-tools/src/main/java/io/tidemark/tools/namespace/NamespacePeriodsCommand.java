@@ -1,7 +1,7 @@
 package io.tidemark.tools.namespace;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
-import io.tidemark.http.api.namespace.PeriodPage;
+import io.tidemark.http.api.register.PeriodPage;
 import io.tidemark.tools.client.ClientOptions;
 import io.tidemark.tools.output.Pages;
 import java.util.List;

@@ -1,6 +1,6 @@
 package io.tidemark.importer.reconcile;
 
-import io.tidemark.http.api.id.ListedDocument;
+import io.tidemark.http.api.register.ListedDocument;
 import io.tidemark.importer.RowTraits;
 import io.tidemark.importer.document.DocumentRow;
 import io.tidemark.importer.document.IdFormat;

@@ -2,8 +2,8 @@ package io.tidemark.http.csv;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.tidemark.http.api.id.ListedDocument;
-import io.tidemark.http.api.namespace.Gap;
+import io.tidemark.http.api.register.Gap;
+import io.tidemark.http.api.register.ListedDocument;
 import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.Test;

@@ -5,9 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.tidemark.http.api.file.Discrepancy;
 import io.tidemark.http.api.file.ReconciliationReport;
-import io.tidemark.http.api.id.ListedDocument;
-import io.tidemark.http.api.namespace.ImportRequest;
 import io.tidemark.http.api.namespace.Namespace;
+import io.tidemark.http.api.register.ImportRequest;
+import io.tidemark.http.api.register.ListedDocument;
 import io.tidemark.http.json.ApiJson;
 import io.tidemark.importer.RegisterAccess;
 import io.tidemark.importer.document.FileOptions;

@@ -1,6 +1,6 @@
 package io.tidemark.http.api.file;
 
-import io.tidemark.http.api.namespace.ImportResult;
+import io.tidemark.http.api.register.ImportResult;
 import java.util.List;
 
 /**

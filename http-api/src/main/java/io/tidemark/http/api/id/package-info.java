@@ -1,4 +1,4 @@
-/** Generated and decoded IDs, and the numbers of documents. */
+/** Generated and decoded IDs. */
 @NullMarked
 package io.tidemark.http.api.id;
 

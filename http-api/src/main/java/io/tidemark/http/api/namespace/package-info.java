@@ -1,4 +1,4 @@
-/** Namespaces, their rules and their gaps. */
+/** Namespaces, their rules and their high-water marks. */
 @NullMarked
 package io.tidemark.http.api.namespace;
 

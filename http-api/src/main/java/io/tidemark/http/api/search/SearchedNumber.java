@@ -2,7 +2,7 @@ package io.tidemark.http.api.search;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.swagger.v3.oas.annotations.media.Schema;
-import io.tidemark.http.api.namespace.Gap;
+import io.tidemark.http.api.register.Gap;
 import io.tidemark.http.json.ApiJson;
 import io.tidemark.http.json.ApiNames;
 import io.tidemark.node.operate.search.NumberStatus;

@@ -1,8 +1,8 @@
 package io.tidemark.http.api.search;
 
 import io.tidemark.core.value.NamespaceName;
-import io.tidemark.http.api.id.Document;
 import io.tidemark.http.api.id.IdReading;
+import io.tidemark.http.api.register.Document;
 import io.tidemark.http.json.ApiNames;
 import io.tidemark.layout.CopiedText;
 import io.tidemark.node.operate.search.NumberStatus;

@@ -1,4 +1,4 @@
-/** The routes for namespaces, refs, gap reports and decoding IDs. */
+/** The routes for namespaces, their high-water marks, and decoding IDs. */
 @NullMarked
 package io.tidemark.http.resource.namespace;
 

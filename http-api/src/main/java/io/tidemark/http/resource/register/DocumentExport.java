@@ -1,7 +1,7 @@
-package io.tidemark.http.resource.namespace;
+package io.tidemark.http.resource.register;
 
-import io.tidemark.http.api.id.DocumentPage;
-import io.tidemark.http.api.id.ListedDocument;
+import io.tidemark.http.api.register.DocumentPage;
+import io.tidemark.http.api.register.ListedDocument;
 import io.tidemark.http.csv.CsvTable;
 import io.tidemark.node.register.document.DocumentService.Page;
 import io.tidemark.node.service.request.ProblemException;

@@ -1,4 +1,4 @@
-package io.tidemark.http.resource.namespace;
+package io.tidemark.http.resource.register;
 
 import io.micronaut.http.MediaType;
 import io.micronaut.http.annotation.Body;
@@ -11,8 +11,8 @@ import io.tidemark.core.value.NamespaceName;
 import io.tidemark.http.annotation.Cost;
 import io.tidemark.http.annotation.Errors;
 import io.tidemark.http.annotation.RequiresPermission;
-import io.tidemark.http.api.namespace.ImportRequest;
-import io.tidemark.http.api.namespace.ImportResult;
+import io.tidemark.http.api.register.ImportRequest;
+import io.tidemark.http.api.register.ImportResult;
 import io.tidemark.http.edge.Exchange;
 import io.tidemark.http.edge.Requests;
 import io.tidemark.http.resource.Services;

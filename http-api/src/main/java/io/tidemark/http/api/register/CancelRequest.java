@@ -1,4 +1,4 @@
-package io.tidemark.http.api.id;
+package io.tidemark.http.api.register;
 
 import io.tidemark.core.transaction.TransactionRecord;
 import io.tidemark.template.Template;

@@ -1,9 +1,9 @@
-package io.tidemark.http.resource.namespace;
+package io.tidemark.http.resource.register;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.tidemark.http.api.id.ListedDocument;
+import io.tidemark.http.api.register.ListedDocument;
 import io.tidemark.http.csv.CsvFormat;
 import io.tidemark.http.csv.CsvTable;
 import io.tidemark.node.register.document.DocumentService.Document;

@@ -1,4 +1,4 @@
-package io.tidemark.http.api.namespace;
+package io.tidemark.http.api.register;
 
 /**
  * Skipped numbers that have a reason.

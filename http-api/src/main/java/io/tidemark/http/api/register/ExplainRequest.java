@@ -1,4 +1,4 @@
-package io.tidemark.http.api.namespace;
+package io.tidemark.http.api.register;
 
 import io.tidemark.core.line.LineCommand;
 import io.tidemark.http.json.FieldErrors;

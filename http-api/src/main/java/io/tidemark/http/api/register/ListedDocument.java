@@ -1,4 +1,4 @@
-package io.tidemark.http.api.id;
+package io.tidemark.http.api.register;
 
 import static io.tidemark.http.json.ApiJson.emptyToNull;
 

@@ -1,4 +1,4 @@
-package io.tidemark.http.api.namespace;
+package io.tidemark.http.api.register;
 
 import static io.tidemark.http.json.ApiJson.emptyToNull;
 

@@ -1,4 +1,4 @@
-package io.tidemark.http.api.id;
+package io.tidemark.http.api.register;
 
 /**
  * The response to erasing a document's reference.

@@ -1,4 +1,4 @@
-package io.tidemark.http.resource.namespace;
+package io.tidemark.http.resource.register;
 
 import io.tidemark.http.problem.HttpProblems;
 import java.time.LocalDate;

@@ -1,4 +1,4 @@
-package io.tidemark.http.api.id;
+package io.tidemark.http.api.register;
 
 import io.tidemark.http.api.Page;
 import io.tidemark.node.register.document.DocumentService;

@@ -1,4 +1,4 @@
-package io.tidemark.http.api.namespace;
+package io.tidemark.http.api.register;
 
 import io.tidemark.http.api.Page;
 import io.tidemark.node.register.line.LineService;

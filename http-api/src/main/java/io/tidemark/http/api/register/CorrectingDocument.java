@@ -1,4 +1,4 @@
-package io.tidemark.http.api.id;
+package io.tidemark.http.api.register;
 
 /**
  * A document that corrects another.

@@ -1,4 +1,4 @@
-package io.tidemark.http.resource.namespace;
+package io.tidemark.http.resource.register;
 
 import io.micronaut.http.HttpResponse;
 import io.micronaut.http.MediaType;
@@ -17,10 +17,10 @@ import io.tidemark.core.value.NamespaceName;
 import io.tidemark.http.annotation.Cost;
 import io.tidemark.http.annotation.Errors;
 import io.tidemark.http.annotation.RequiresPermission;
-import io.tidemark.http.api.namespace.ExplainRequest;
-import io.tidemark.http.api.namespace.ExplainedGap;
-import io.tidemark.http.api.namespace.Gap;
-import io.tidemark.http.api.namespace.GapReport;
+import io.tidemark.http.api.register.ExplainRequest;
+import io.tidemark.http.api.register.ExplainedGap;
+import io.tidemark.http.api.register.Gap;
+import io.tidemark.http.api.register.GapReport;
 import io.tidemark.http.csv.CsvFormat;
 import io.tidemark.http.csv.CsvTable;
 import io.tidemark.http.edge.Exchange;

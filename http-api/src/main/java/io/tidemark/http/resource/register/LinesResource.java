@@ -1,4 +1,4 @@
-package io.tidemark.http.resource.namespace;
+package io.tidemark.http.resource.register;
 
 import io.micronaut.http.MediaType;
 import io.micronaut.http.annotation.Controller;
@@ -11,10 +11,10 @@ import io.tidemark.core.value.NamespaceName;
 import io.tidemark.http.annotation.Cost;
 import io.tidemark.http.annotation.Errors;
 import io.tidemark.http.annotation.RequiresPermission;
-import io.tidemark.http.api.namespace.PeriodPage;
-import io.tidemark.http.api.namespace.PeriodPage.ListedPeriod;
-import io.tidemark.http.api.namespace.SeriesPage;
-import io.tidemark.http.api.namespace.SeriesPage.ListedSeries;
+import io.tidemark.http.api.register.PeriodPage;
+import io.tidemark.http.api.register.PeriodPage.ListedPeriod;
+import io.tidemark.http.api.register.SeriesPage;
+import io.tidemark.http.api.register.SeriesPage.ListedSeries;
 import io.tidemark.http.edge.Exchange;
 import io.tidemark.http.edge.Requests;
 import io.tidemark.http.resource.Services;

@@ -1,12 +1,12 @@
-package io.tidemark.http.resource.namespace;
+package io.tidemark.http.resource.register;
 
 import io.tidemark.core.value.FieldFault;
 import io.tidemark.core.value.NamespaceName;
-import io.tidemark.http.api.id.DocumentPage;
-import io.tidemark.http.api.id.ListedDocument;
-import io.tidemark.http.api.namespace.ImportRequest;
-import io.tidemark.http.api.namespace.ImportResult;
 import io.tidemark.http.api.namespace.Namespace;
+import io.tidemark.http.api.register.DocumentPage;
+import io.tidemark.http.api.register.ImportRequest;
+import io.tidemark.http.api.register.ImportResult;
+import io.tidemark.http.api.register.ListedDocument;
 import io.tidemark.http.edge.Requests;
 import io.tidemark.http.json.ApiJson;
 import io.tidemark.http.resource.Services;

@@ -1,4 +1,4 @@
-package io.tidemark.http.api.id;
+package io.tidemark.http.api.register;
 
 import io.swagger.v3.oas.annotations.media.Schema;
 import io.tidemark.http.json.LongAsString;

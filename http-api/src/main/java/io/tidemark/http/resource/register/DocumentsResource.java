@@ -1,4 +1,4 @@
-package io.tidemark.http.resource.namespace;
+package io.tidemark.http.resource.register;
 
 import io.micronaut.http.HttpResponse;
 import io.micronaut.http.MediaType;
@@ -18,9 +18,9 @@ import io.tidemark.http.annotation.Cost;
 import io.tidemark.http.annotation.Errors;
 import io.tidemark.http.annotation.Irreversible;
 import io.tidemark.http.annotation.RequiresPermission;
-import io.tidemark.http.api.id.CancelRequest;
-import io.tidemark.http.api.id.DocumentPage;
-import io.tidemark.http.api.id.ListedDocument;
+import io.tidemark.http.api.register.CancelRequest;
+import io.tidemark.http.api.register.DocumentPage;
+import io.tidemark.http.api.register.ListedDocument;
 import io.tidemark.http.csv.CsvFormat;
 import io.tidemark.http.csv.CsvTable;
 import io.tidemark.http.edge.Exchange;

@@ -1,4 +1,4 @@
-package io.tidemark.http.resource.namespace;
+package io.tidemark.http.resource.register;
 
 import io.micronaut.http.MediaType;
 import io.micronaut.http.annotation.Body;
@@ -16,8 +16,8 @@ import io.tidemark.http.annotation.Cost;
 import io.tidemark.http.annotation.Errors;
 import io.tidemark.http.annotation.Irreversible;
 import io.tidemark.http.annotation.RequiresPermission;
-import io.tidemark.http.api.id.Document;
-import io.tidemark.http.api.id.ErasedDocumentName;
+import io.tidemark.http.api.register.Document;
+import io.tidemark.http.api.register.ErasedDocumentName;
 import io.tidemark.http.api.transaction.Reason;
 import io.tidemark.http.edge.EmptyBody;
 import io.tidemark.http.edge.Exchange;

@@ -1,4 +1,4 @@
-package io.tidemark.http.resource.namespace;
+package io.tidemark.http.resource.register;
 
 import io.micronaut.http.MediaType;
 import io.micronaut.http.annotation.Controller;

@@ -1,4 +1,4 @@
-package io.tidemark.http.resource.namespace;
+package io.tidemark.http.resource.register;
 
 import io.tidemark.http.csv.CsvFormat;
 import io.tidemark.http.edge.Exchange;
