@@ -89,6 +89,7 @@ final class LayeringTest {
           "namespace",
           "register",
           "access",
+          "tenant",
           "issuer",
           "operate");
 

@@ -1,7 +1,6 @@
 package io.tidemark.node;
 
 import io.tidemark.node.access.AccessControlService;
-import io.tidemark.node.access.TenantService;
 import io.tidemark.node.access.TokenIssuerService;
 import io.tidemark.node.access.TokenService;
 import io.tidemark.node.access.guard.GuardedCompensations;
@@ -27,6 +26,7 @@ import io.tidemark.node.register.gap.GapService;
 import io.tidemark.node.register.imports.ImportService;
 import io.tidemark.node.register.line.LineService;
 import io.tidemark.node.service.request.ProblemException;
+import io.tidemark.node.tenant.TenantService;
 
 /**
  * The services of a serving node, one per subject. Their methods can block, so call them from a

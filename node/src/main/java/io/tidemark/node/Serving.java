@@ -31,6 +31,7 @@ import io.tidemark.node.service.IssuedIds;
 import io.tidemark.node.service.request.Problem;
 import io.tidemark.node.service.request.Result;
 import io.tidemark.node.support.schedule.Recurring;
+import io.tidemark.node.tenant.TenantPurger;
 import java.time.InstantSource;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ScheduledExecutorService;
@@ -266,6 +267,11 @@ public final class Serving implements IdIssuing {
         AutomaticUpgrade.POLL_MILLIS,
         () -> parts.automaticUpgrade.poll(Thread::startVirtualThread));
     parts.access.start(scheduler, parts.proposer, member::takeStale);
+    Recurring.run(
+        scheduler,
+        "purge tenants",
+        TenantPurger.POLL_MILLIS,
+        () -> parts.purger.poll(Thread.ofPlatform().daemon().name("tidemark-purge")::start));
     parts.compensations.start(scheduler, registry);
     encryption.start(parts.proposer, registry);
     parts.issuance.open(opened, true, scheduler);

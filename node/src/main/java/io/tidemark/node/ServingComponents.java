@@ -73,6 +73,8 @@ import io.tidemark.node.service.IssueRequest;
 import io.tidemark.node.service.IssuedIds;
 import io.tidemark.node.support.Ticker;
 import io.tidemark.node.support.outbound.OutboundTrust;
+import io.tidemark.node.tenant.TenantPurger;
+import io.tidemark.node.tenant.TenantService;
 import io.tidemark.replica.apply.Trial;
 import java.security.SecureRandom;
 import java.time.InstantSource;
@@ -93,6 +95,7 @@ final class ServingComponents {
   final ExtraClockReports extraReports;
   final Issuance issuance;
   final AccessComponents access;
+  final TenantPurger purger;
   final CompensationComponents compensations;
   final IdIssuing guarded;
   final ServiceSet services;
@@ -188,6 +191,7 @@ final class ServingComponents {
             random,
             nanos,
             wall);
+    this.purger = new TenantPurger(commands, state, () -> name.equals(log.leader()));
     this.compensations =
         new CompensationComponents(
             config.name(),
@@ -266,7 +270,7 @@ final class ServingComponents {
             disk::reserveBytes,
             new BackupRecorder(commands, nanos)),
         access.accessControl(),
-        access.tenants(),
+        new TenantService(commands, ungated, access.accessControl()::inForce),
         access.tokens(),
         access.tokenIssuers(),
         new GuardedCompensations(

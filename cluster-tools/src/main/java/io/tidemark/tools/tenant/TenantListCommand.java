@@ -5,7 +5,7 @@ import io.tidemark.http.api.access.Tenant;
 import io.tidemark.http.api.access.TenantList;
 import io.tidemark.http.api.access.TenantQuotas;
 import io.tidemark.http.json.ApiNames;
-import io.tidemark.node.access.TenantState;
+import io.tidemark.node.tenant.TenantState;
 import io.tidemark.tools.client.ClientOptions;
 import io.tidemark.tools.client.MayBeEmpty;
 import io.tidemark.tools.output.Pages;

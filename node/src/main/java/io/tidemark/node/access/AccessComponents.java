@@ -1,5 +1,6 @@
 package io.tidemark.node.access;
 
+
 import io.tidemark.core.access.TokenIssuerName;
 import io.tidemark.node.cluster.peer.Peers;
 import io.tidemark.node.config.HostPort;
@@ -35,8 +36,6 @@ public final class AccessComponents {
   private final Authorization authorization;
   private final Authorizer authorizer;
   private final AccessControlService accessControl;
-  private final TenantService tenants;
-  private final TenantPurger purger;
   private final TokenService tokens;
   private final TokenIssuerService tokenIssuers;
   private final Function<Proposer, TokenIssuerKeys> tokenIssuerKeys;
@@ -81,8 +80,6 @@ public final class AccessComponents {
             random,
             config.limits().get(Limit.HOLD_MILLIS_MAX),
             wall);
-    this.tenants = new TenantService(commands, cluster, accessControl::inForce);
-    this.purger = new TenantPurger(commands, state, () -> config.name().equals(log.leader()));
     this.tokens = new TokenService(commands, known, tokenState, authorizer, random, wall);
     PublicKeyFetcher fetch = new PublicKeyFetcher(new OutboundTrust(config.outboundCaFile()));
     this.tokenIssuers =
@@ -106,10 +103,6 @@ public final class AccessComponents {
     return accessControl;
   }
 
-  public TenantService tenants() {
-    return tenants;
-  }
-
   public TokenService tokens() {
     return tokens;
   }
@@ -129,11 +122,6 @@ public final class AccessComponents {
       Predicate<TokenIssuerName> staleElsewhere) {
     authorization.warnIfOpen(http);
     authorization.start(scheduler, proposer);
-    Recurring.run(
-        scheduler,
-        "purge tenants",
-        TenantPurger.POLL_MILLIS,
-        () -> purger.poll(Thread.ofPlatform().daemon().name("tidemark-purge")::start));
     TokenIssuerKeys keys = tokenIssuerKeys.apply(proposer);
     Recurring.run(
         scheduler, "refresh issuer keys", TOKEN_ISSUERS_MILLIS, () -> keys.poll(staleElsewhere));

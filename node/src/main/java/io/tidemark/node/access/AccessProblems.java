@@ -7,7 +7,7 @@ import io.tidemark.node.service.request.Problem;
 import org.jspecify.annotations.Nullable;
 
 /** Builds the problems that explain why a caller is not authorized, and what it needs. */
-final class AccessProblems {
+public final class AccessProblems {
 
   private AccessProblems() {}
 
@@ -16,7 +16,8 @@ final class AccessProblems {
    *
    * @param namespace the affected namespace; null for none or any
    */
-  static Problem of(Caller caller, Permission permission, @Nullable NamespaceName namespace) {
+  public static Problem of(
+      Caller caller, Permission permission, @Nullable NamespaceName namespace) {
     if (!caller.fault().isEmpty()) {
       return Problem.refused(Problem.Code.CREDENTIALS_INVALID, caller.fault());
     }

@@ -34,6 +34,7 @@ import io.tidemark.node.service.request.Caller;
 import io.tidemark.node.service.request.Problem;
 import io.tidemark.node.service.request.RequestContext;
 import io.tidemark.node.support.outbound.OutboundTrust;
+import io.tidemark.node.tenant.TenantService;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Date;

@@ -1,4 +1,4 @@
-package io.tidemark.node.access;
+package io.tidemark.node.tenant;
 
 import io.tidemark.core.access.DeletedTenant;
 import io.tidemark.core.access.TenantRecord;

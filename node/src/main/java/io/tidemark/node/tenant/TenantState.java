@@ -1,4 +1,4 @@
-package io.tidemark.node.access;
+package io.tidemark.node.tenant;
 
 import java.util.Set;
 

@@ -1,4 +1,4 @@
-package io.tidemark.node.access;
+package io.tidemark.node.tenant;
 
 import io.tidemark.access.Permission;
 import io.tidemark.core.access.AccessCommand;
@@ -19,6 +19,7 @@ import io.tidemark.core.value.NamespaceKey;
 import io.tidemark.core.value.TenantId;
 import io.tidemark.node.access.AccessControlService.Changed;
 import io.tidemark.node.access.AccessControlService.Propagation;
+import io.tidemark.node.access.AccessProblems;
 import io.tidemark.node.log.ClientCommands;
 import io.tidemark.node.log.ClusterState;
 import io.tidemark.node.log.TenantCheck;

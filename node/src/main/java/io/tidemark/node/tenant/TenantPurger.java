@@ -1,4 +1,4 @@
-package io.tidemark.node.access;
+package io.tidemark.node.tenant;
 
 import io.tidemark.core.tenant.PurgeCursor;
 import io.tidemark.core.tenant.PurgeRules;
@@ -17,7 +17,7 @@ import org.slf4j.LoggerFactory;
 public final class TenantPurger {
 
   /** How often to call {@link #poll}. */
-  static final long POLL_MILLIS = 500;
+  public static final long POLL_MILLIS = 500;
 
   private static final Logger LOG = LoggerFactory.getLogger(TenantPurger.class);
 
