@@ -80,3 +80,13 @@ def test_a_quiet_shop_burns_one_batch_and_prefetches_again_when_demand_returns(
     assert {request.body["count"] for request in node.requests[1:]} == {1}
     assert [take_after(0) for _ in range(100)] == list(range(44, 144))
     assert len(node.requests) < 34 + 20
+
+
+def test_a_busy_caller_of_a_distant_node_prefetches_again(node, client, monkeypatch):
+    ids = client.prefetch("orders")
+    assert next(ids) == "1"
+    later = time.time() + 61
+    monkeypatch.setattr(time, "time", lambda: later + 9 * len(node.requests))
+
+    assert len({next(ids) for _ in range(100)}) == 100
+    assert len(node.requests) < 50

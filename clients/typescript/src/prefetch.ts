@@ -21,6 +21,14 @@ interface Batch {
   ids: string[];
 }
 
+/** Begins when a batch expires mostly unused, and counts the IDs that callers need. */
+interface QuietPeriod {
+  age: Stopwatch;
+  fetched: number;
+  /** This time doesn't count, or callers of a distant node could never take IDs fast enough. */
+  fetchingMs: number;
+}
+
 interface Waiter {
   resolve: (id: string) => void;
   reject: (error: unknown) => void;
@@ -49,9 +57,7 @@ export class IdSource {
   #fetches = 0;
   #lastFetch = new Stopwatch();
   #refilling = false;
-
-  /** Begins when a batch expires mostly unused, and counts the IDs that callers need. */
-  #quiet: { age: Stopwatch; fetched: number } | undefined;
+  #quiet: QuietPeriod | undefined;
 
   constructor(
     fetch: (count: number) => Promise<string[]>,
@@ -103,7 +109,7 @@ export class IdSource {
   }
 
   #beginQuietPeriod(): void {
-    this.#quiet = { age: new Stopwatch(), fetched: 0 };
+    this.#quiet = { age: new Stopwatch(), fetched: 0, fetchingMs: 0 };
   }
 
   async #refill(): Promise<void> {
@@ -127,7 +133,9 @@ export class IdSource {
 
   /** Returns how many IDs to fetch besides those that callers wait for. */
   #countAhead(): number {
-    if (this.#quiet && this.#quiet.age.elapsedMs >= this.#maxAgeMs) this.#beginQuietPeriod();
+    if (this.#quiet && this.#quiet.age.elapsedMs - this.#quiet.fetchingMs >= this.#maxAgeMs) {
+      this.#beginQuietPeriod();
+    }
     if (this.#quiet) {
       if (this.#quiet.fetched + this.#waiting.length < BATCH_SIZE_MIN) return 0;
       this.#quiet = undefined;
@@ -140,7 +148,10 @@ export class IdSource {
   }
 
   #receive(ids: string[], age: Stopwatch): void {
-    if (this.#quiet) this.#quiet.fetched += ids.length;
+    if (this.#quiet) {
+      this.#quiet.fetched += ids.length;
+      this.#quiet.fetchingMs += age.elapsedMs;
+    }
     // If the process was frozen during the fetch, the IDs are too old for a later caller.
     const entitled = age.elapsedMs < this.#maxAgeMs ? ids.length : this.#countWaitingSinceFetch();
     const served = this.#waiting.splice(0, Math.min(entitled, ids.length));

@@ -92,3 +92,17 @@ test("an earlier refill's error is reported if another refill takes too long", a
   assert.equal((await first).code, "overloaded");
   assert.equal(await second, await first);
 });
+
+test("a busy caller of a distant node prefetches again", async (t) => {
+  t.mock.timers.enable({ apis: ["Date"] });
+  const reply = sequence();
+  const { client, requests } = await fakeCluster(t, (response, request) => {
+    t.mock.timers.tick(9_000);
+    reply(response, request);
+  });
+  const source = client.prefetch("orders");
+  await source.next();
+  t.mock.timers.tick(61_000);
+  for (let taken = 0; taken < 100; taken++) await source.next();
+  assert.ok(requests.length < 50, `${requests.length} requests`);
+});

@@ -52,6 +52,8 @@ class _QuietPeriod:
 
     age: Stopwatch = field(default_factory=Stopwatch)
     fetched: int = 0
+    # This time doesn't count, or callers of a distant node could never take IDs fast enough.
+    fetching_seconds: float = 0
 
 
 class _Buffer:
@@ -141,13 +143,14 @@ class _Buffer:
             self._batches.append(_Batch(age, len(ids), deque(ids)))
             if self._quiet is not None:
                 self._quiet.fetched += len(ids)
+                self._quiet.fetching_seconds += age.seconds()
 
     def _next_count(self, waiters: int) -> int:
         if self._quiet is None:
             if time.monotonic() - self._filled_at < min(_BATCH_SECONDS, self._max_age):
                 return min(2 * self._batch_size, _BATCH_MAX)
             return max(self._batch_size // 2, _BATCH_MIN)
-        if self._quiet.age.seconds() > self._max_age:
+        if self._quiet.age.seconds() - self._quiet.fetching_seconds > self._max_age:
             self._quiet = _QuietPeriod()
         # Demand has returned once callers would have used up the smallest batch in time.
         if self._quiet.fetched + waiters < _BATCH_MIN:

@@ -221,6 +221,9 @@ final class IdPrefetcher {
       if (!closed) {
         stock.append(ids, requestedAt);
       }
+      if (quiet != null) {
+        quiet.fetched(clocks.now().nanosSince(requestedAt));
+      }
     }
     lastProblem = null;
     serve();

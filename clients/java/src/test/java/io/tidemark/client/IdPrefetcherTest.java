@@ -1,8 +1,10 @@
 package io.tidemark.client;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -57,6 +59,32 @@ final class IdPrefetcherTest {
 
     assertEquals("55", take(prefetcher, 12, 0).get(11));
     Awaitility.await().until(() -> issued.get() > 55);
+  }
+
+  @Test
+  void aBusyCallerOfADistantNodePrefetchesAgain() {
+    AtomicInteger fetches = new AtomicInteger();
+    IdPrefetcher prefetcher =
+        start(
+            PrefetchSettings.defaults().ageMax(Duration.ofSeconds(1)),
+            count -> {
+              fetches.incrementAndGet();
+              millis.addAndGet(150);
+              return fetch(count);
+            });
+    assertEquals(List.of("11"), take(prefetcher, 1, 2));
+
+    assertEquals(100, take(prefetcher, 100, 0).size());
+    assertTrue(fetches.get() < 50, fetches + " fetches");
+  }
+
+  @Test
+  void idsThatWereWronglyCountedAsTakenDoNotProlongAQuietPeriod() {
+    Clocks.Moment now = new Clocks.Moment(0, 0);
+    QuietPeriod quiet = new QuietPeriod(60_000, 2_000, now);
+
+    assertFalse(quiet.isOver(1, now));
+    assertTrue(quiet.isOver(11, now));
   }
 
   @Test
