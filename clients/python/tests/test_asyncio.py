@@ -117,6 +117,25 @@ def test_a_loop_closes_its_connections_when_it_ends(node, monkeypatch):
     wait_until(lambda: closed)
 
 
+@pytest.mark.filterwarnings("ignore::ResourceWarning")
+def test_a_generator_can_send_requests_while_its_loop_shuts_down(node):
+    client = AsyncClient(node.url, deadline=3)
+    ids = []
+
+    async def stream():
+        try:
+            yield await client.generate("orders")
+        finally:
+            ids.append(await client.generate("orders"))
+
+    async def read_first(generator):
+        ids.append(await anext(generator))
+
+    unfinished = stream()
+    asyncio.run(read_first(unfinished))
+    assert ids == ["1", "2"]
+
+
 def cancel_other_tasks():
     for task in asyncio.all_tasks() - {asyncio.current_task()}:
         task.cancel()

@@ -267,13 +267,17 @@ class _Connections:
     """The connections of one event loop. They are closed when it shuts down."""
 
     def __init__(self, tls: ssl.SSLContext) -> None:
-        self._http = httpx.AsyncClient(verify=tls, limits=_UNLIMITED, trust_env=False)
+        self._tls = tls
+        self._http = self._create_pool()
         self._slots: dict[bytes, asyncio.Semaphore] = {}
         self._closer: AsyncGenerator[None, None] | None = None
 
+    def _create_pool(self) -> httpx.AsyncClient:
+        return httpx.AsyncClient(verify=self._tls, limits=_UNLIMITED, trust_env=False)
+
     async def exchange(self, request: httpx.Request, work: Work) -> Response:
         if self._closer is None:
-            self._closer = _close_at_shutdown(self._http)
+            self._closer = self._close_at_shutdown()
             await anext(self._closer)
         node = request.url.netloc
         async with self._slots.setdefault(node, asyncio.Semaphore(_REQUESTS_PER_NODE_MAX)):
@@ -284,15 +288,16 @@ class _Connections:
     async def close(self) -> None:
         await self._http.aclose()
 
-
-async def _close_at_shutdown(http: httpx.AsyncClient) -> AsyncGenerator[None, None]:
-    # A loop has no shutdown hook, but `asyncio.run` finishes the generators that were started.
-    process = current_process()
-    try:
-        yield
-    finally:
-        if process == current_process():
-            await http.aclose()
+    async def _close_at_shutdown(self) -> AsyncGenerator[None, None]:
+        # A loop has no shutdown hook, but `asyncio.run` finishes the generators that were started.
+        process = current_process()
+        try:
+            yield
+        finally:
+            if process == current_process() and not self._http.is_closed:
+                # The application's own generators finish too, and may still send requests.
+                used, self._http = self._http, self._create_pool()
+                await used.aclose()
 
 
 class AsyncioRuntime:
