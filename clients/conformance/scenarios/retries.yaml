@@ -84,6 +84,25 @@
     - send: {op: return}
       expect: {ok: {state: committed, ids: ["3"]}}
 
+- name: an outcome stays unknown after a gateway's 429
+  numbers: 1
+  steps:
+    - faults: [{do: drop_response, times: 1}, {do: respond, status: 429, headers: {Retry-After: "999999999"}}]
+    - send: *number
+      expect: {error: {kind: unknown}}
+      seconds: [0, 5]
+    - faults: []
+    - *succeeds
+
+- name: a gateway's 429 is retried soon if its Retry-After is unreadable
+  numbers: 1
+  steps:
+    - faults:
+        - {do: respond, times: 1, status: 429, headers: {Retry-After: "99999999999999999999"}}
+        - {do: respond, times: 1, status: 429, headers: {Retry-After: "-1"}}
+        - {do: respond, times: 1, status: 429, headers: {Retry-After: "Fri, 31 Dec 9999 23:59:59 GMT"}}
+    - *succeeds
+
 - name: a node's 429 that is not retryable is final
   steps:
     - faults: [{do: respond, status: 429, body: {code: limit_reached, outcome: refused, retryable: false}}]
