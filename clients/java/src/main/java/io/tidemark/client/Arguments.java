@@ -5,6 +5,9 @@ import java.util.Objects;
 /**
  * Checks the text that callers put into requests. A node takes a missing value for one that was
  * never given, so a request that lost its ref, key or name would get a new number on each retry.
+ *
+ * <p>Only text for which empty means absent needs {@link #notEmpty}. A node refuses other empty
+ * text, and callers expect that as a {@link TidemarkException}.
  */
 final class Arguments {
 

@@ -30,6 +30,11 @@ public final class AsyncTidemarkClient {
   }
 
   <T> CompletableFuture<T> send(ClientRequest call, RetryingCall.Reader<T> reader) {
+    if (call.hasEmptySegment()) {
+      return CompletableFuture.failedFuture(
+          TidemarkException.refused(
+              "request_invalid", "a name, ID or ref must not be empty: " + call));
+    }
     return RetryingCall.send(transport, nodes, call, millisMax, reader);
   }
 

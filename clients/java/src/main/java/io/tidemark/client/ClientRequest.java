@@ -45,13 +45,13 @@ record ClientRequest(
     return new ClientRequest(method, path, body, idempotencyKey, durable, true);
   }
 
-  /** Encodes a path segment. Without one of its segments, a path could match another route. */
-  static String segment(String text) {
-    return encode(Arguments.notEmpty("a name, ID or ref", text));
+  /** Returns whether a segment of the path is empty, so that it could match another route. */
+  boolean hasEmptySegment() {
+    return path.contains("//") || path.contains("/?") || path.endsWith("/");
   }
 
-  /** Encodes text for a path or a query. */
-  static String encode(String text) {
+  /** Encodes a path segment. */
+  static String segment(String text) {
     // The encoder would write a question mark, and so name another document.
     if (!StandardCharsets.UTF_8.newEncoder().canEncode(text)) {
       throw new IllegalArgumentException(

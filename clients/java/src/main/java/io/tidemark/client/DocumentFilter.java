@@ -58,7 +58,7 @@ public final class DocumentFilter {
 
   private DocumentFilter with(String name, String value) {
     Map<String, String> more = new LinkedHashMap<>(parameters);
-    more.put(name, Arguments.notNull(name, value));
+    more.put(name, value);
     return new DocumentFilter(more);
   }
 
@@ -72,7 +72,7 @@ public final class DocumentFilter {
                     .append(query.length() == 0 ? '?' : '&')
                     .append(name)
                     .append('=')
-                    .append(ClientRequest.encode(value)));
+                    .append(ClientRequest.segment(value)));
     return query.toString();
   }
 

@@ -6,8 +6,7 @@ import java.util.Map;
 import java.util.UUID;
 
 /**
- * A request for IDs. Immutable: each method returns a new request, and throws if its argument is
- * null or empty.
+ * A request for IDs. Immutable: each method returns a new request.
  *
  * <pre>{@code IdRequest.of("invoices").ref("order-8812")}</pre>
  */
@@ -22,12 +21,12 @@ public final class IdRequest {
 
   /** Requests one ID from a namespace. */
   public static IdRequest of(String namespace) {
-    return new IdRequest(Map.of("namespace", Arguments.notEmpty("namespace", namespace)), "");
+    return new IdRequest(Map.of("namespace", namespace), "");
   }
 
   /** Requests one ID in a format that needs no namespace, such as {@code uuid7} or {@code ulid}. */
   public static IdRequest ofFormat(String format) {
-    return new IdRequest(Map.of("format", Arguments.notEmpty("format", format)), "");
+    return new IdRequest(Map.of("format", format), "");
   }
 
   private IdRequest with(String name, Object value) {
@@ -50,7 +49,7 @@ public final class IdRequest {
    * Sets the series, such as a customer or branch, that the template prints as {@code {series}}.
    */
   public IdRequest series(String series) {
-    return with("series", Arguments.notEmpty("series", series));
+    return with("series", series);
   }
 
   /**
@@ -58,17 +57,17 @@ public final class IdRequest {
    * namespace, which can be of any kind, and only with a count of one.
    */
   public IdRequest ref(String document) {
-    return with("ref", Arguments.notEmpty("ref", document));
+    return with("ref", Arguments.notNull("ref", document));
   }
 
   /** Names the document of the same namespace that this one corrects, as a credit note does. */
   public IdRequest corrects(String id) {
-    return with("corrects", Arguments.notEmpty("the corrected ID", id));
+    return with("corrects", Arguments.notNull("the corrected ID", id));
   }
 
   /** Names the document of another namespace that this one corrects. */
   public IdRequest corrects(String namespace, String id) {
-    return corrects(id).with("corrects_namespace", Arguments.notEmpty("namespace", namespace));
+    return corrects(id).with("corrects_namespace", namespace);
   }
 
   /**
@@ -84,6 +83,7 @@ public final class IdRequest {
    * Like {@link #once()}, with your own key, so that you can also retry after a restart.
    *
    * @param idempotencyKey 1 to 255 visible ASCII characters; unique to this request
+   * @throws IllegalArgumentException if it is empty
    */
   public IdRequest once(String idempotencyKey) {
     return new IdRequest(fields, Arguments.notEmpty("idempotencyKey", idempotencyKey));

@@ -18,12 +18,12 @@ public final class ImportedDocument {
 
   /** Describes the document with this ID, as the namespace's template prints it. */
   public static ImportedDocument of(String id) {
-    return new ImportedDocument(Map.of("id", Arguments.notEmpty("id", id)));
+    return new ImportedDocument(Map.of("id", id));
   }
 
   /** Binds the ID to a ref, so that a request with that ref returns it. */
   public ImportedDocument ref(String ref) {
-    return with("ref", ref);
+    return with("ref", Arguments.notNull("ref", ref));
   }
 
   /** Sets the document date. */
@@ -43,7 +43,7 @@ public final class ImportedDocument {
 
   /** Names the document of the same namespace that this one corrects, as a credit note does. */
   public ImportedDocument corrects(String id) {
-    return with("corrects", id);
+    return with("corrects", Arguments.notNull("the corrected ID", id));
   }
 
   /** Names the document of another namespace that this one corrects. */
@@ -53,12 +53,12 @@ public final class ImportedDocument {
 
   /** Records this transaction with the ID, so that its retry gets no second number. */
   public ImportedDocument transaction(String id) {
-    return with("transaction", id);
+    return with("transaction", Arguments.notNull("the transaction's id", id));
   }
 
   private ImportedDocument with(String name, String value) {
     Map<String, Object> more = new LinkedHashMap<>(fields);
-    more.put(name, Arguments.notEmpty(name, value));
+    more.put(name, value);
     return new ImportedDocument(more);
   }
 

@@ -178,8 +178,6 @@ public final class TidemarkClient implements AutoCloseable {
   /**
    * Returns the number of a document, assigning one if necessary. The same ref always gets the same
    * number, from any client and after any failure.
-   *
-   * @throws IllegalArgumentException if the ref is empty
    */
   public String generateFor(String namespace, String ref) {
     return generate(IdRequest.of(namespace).ref(ref)).get(0);

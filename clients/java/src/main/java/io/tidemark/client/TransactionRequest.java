@@ -34,7 +34,7 @@ public final class TransactionRequest {
 
     /** Requests one ID, which is assigned at commit. */
     public static Item of(String namespace) {
-      return new Item(Map.of("namespace", Arguments.notEmpty("namespace", namespace)));
+      return new Item(Map.of("namespace", namespace));
     }
 
     /** Sets the number of IDs: up to 1,000 of a sequence, or 100 of another kind. */
@@ -54,17 +54,17 @@ public final class TransactionRequest {
 
     /** Sets the series that the template prints as {@code {series}}. */
     public Item series(String series) {
-      return with("series", Arguments.notEmpty("series", series));
+      return with("series", series);
     }
 
     /** Names the document of the same namespace that this one corrects, as a credit note does. */
     public Item corrects(String id) {
-      return with("corrects", Arguments.notEmpty("the corrected ID", id));
+      return with("corrects", Arguments.notNull("the corrected ID", id));
     }
 
     /** Names the document of another namespace that this one corrects. */
     public Item corrects(String namespace, String id) {
-      return corrects(id).with("corrects_namespace", Arguments.notEmpty("namespace", namespace));
+      return corrects(id).with("corrects_namespace", namespace);
     }
 
     private Item with(String name, Object value) {
@@ -120,7 +120,7 @@ public final class TransactionRequest {
 
   /** Sets an informational note, such as the document's name. It does not affect the numbers. */
   public TransactionRequest ref(String document) {
-    return with("ref", Arguments.notNull("ref", document));
+    return with("ref", document);
   }
 
   /** Sets how long the transaction may stay open, in whole seconds. The default is 15 minutes. */

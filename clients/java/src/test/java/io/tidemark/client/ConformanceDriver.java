@@ -53,7 +53,8 @@ final class ConformanceDriver {
     } catch (IllegalArgumentException e) {
       return Map.of("error", Map.of("kind", "invalid", "detail", e.toString()));
     } catch (TidemarkException e) {
-      String kind = word(e.kind()).replace("outcome_", "");
+      String kind =
+          e.code().equals("request_invalid") ? "invalid" : word(e.kind()).replace("outcome_", "");
       return Map.of("error", Map.of("kind", kind, "code", e.code(), "detail", e.detail()));
     }
   }
