@@ -57,7 +57,8 @@ final class ClientBeanTest {
               "tidemark.prefetch[shop.tickets].held-min=20",
               "tidemark.prefetch[shop.tickets].held-max=30");
 
-      assertEquals(FakeNode.FIRST, Long.parseLong(client.ids("shop_orders").next()));
+      // One request is for the caller and one for the buffer, and either may return first.
+      assertTrue(node.hasIssued(Long.parseLong(client.ids("shop_orders").next())));
       assertFalse(node.hasIssued(FakeNode.FIRST + 2));
       PrefetchSettings tickets =
           PrefetchSettings.defaults().ageMax(Duration.ofSeconds(5)).held(20, 30);
