@@ -10,6 +10,7 @@ import io.tidemark.layout.SnowflakePreset;
 import io.tidemark.node.issue.StoredNamespaces;
 import io.tidemark.node.log.ClusterState;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Refuses a snowflake epoch that members below {@link FeatureLevel#FINE_EPOCHS} can store but not
@@ -28,11 +29,8 @@ final class EpochCheck {
       return;
     }
     state.catchUp();
-    NamespaceRecord stored =
-        state.readLocal(view -> StoredNamespaces.find(view, key.tenant(), key.name()));
-    if (stored != null
-        && stored.rule().form() instanceof Form.LaidOut(SnowflakeRule known)
-        && known.layout().equals(layout.layout())) {
+    if (state.readLocal(
+        view -> hasLayout(StoredNamespaces.find(view, key.tenant(), key.name()), layout))) {
       return; // The layout is frozen, so a refusal would only prevent other changes.
     }
     state.requireFeatureLevel(
@@ -40,6 +38,12 @@ final class EpochCheck {
         level ->
             "the epoch of namespace %s has milliseconds, which needs feature level %d, the cluster is at %d; use a whole second, or upgrade every member and finish the upgrade first"
                 .formatted(key.name(), FeatureLevel.FINE_EPOCHS, level));
+  }
+
+  private static boolean hasLayout(@Nullable NamespaceRecord stored, SnowflakeRule rule) {
+    return stored != null
+        && stored.rule().form() instanceof Form.LaidOut(SnowflakeRule known)
+        && known.layout().equals(rule.layout());
   }
 
   private static boolean isShownByOlderMembers(SnowflakeRule rule) {
