@@ -256,8 +256,7 @@ public final class SnapshotFile {
     } catch (NoSuchFileException e) {
       throw BrokenSnapshotException.of(file, "is missing", e);
     } catch (IOException e) {
-      throw new UncheckedIOException(
-          "snapshot %s can't be read: %s".formatted(file, e.getMessage()), e);
+      throw new UncheckedIOException("snapshot %s can't be read: %s".formatted(file, e), e);
     }
   }
 }

@@ -65,7 +65,7 @@ final class Decryption {
           ? new EncryptedBackup(file, keyOf(file))
           : SnapshotSource.of(file).withKeys(masterKeys());
     } catch (IOException e) {
-      throw new UncheckedIOException("%s can't be read: %s".formatted(file, e.getMessage()), e);
+      throw new UncheckedIOException("%s can't be read: %s".formatted(file, e), e);
     }
   }
 
