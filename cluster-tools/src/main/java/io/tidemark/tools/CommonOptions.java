@@ -20,8 +20,8 @@ final class CommonOptions {
 
   /** Changes the help of a command and of the subcommands that it has so far. */
   static void listApartIn(CommandLine command) {
-    if (command.getCommandSpec().findOption("--endpoints") instanceof OptionSpec endpoints
-        && isCommon(endpoints)) {
+    OptionSpec endpoints = command.getCommandSpec().findOption("--endpoints");
+    if (endpoints != null && isCommon(endpoints)) {
       Map<String, IHelpSectionRenderer> sections = command.getHelpSectionMap();
       sections.put(UsageMessageSpec.SECTION_KEY_SYNOPSIS, ClientHelp.SYNOPSIS);
       sections.put(UsageMessageSpec.SECTION_KEY_OPTION_LIST, ClientHelp.OPTIONS);

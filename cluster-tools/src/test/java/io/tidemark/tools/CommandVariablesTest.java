@@ -44,10 +44,9 @@ final class CommandVariablesTest {
 
   private static void addVariables(CommandLine command, Map<String, String> variables) {
     for (OptionSpec option : command.getCommandSpec().options()) {
-      if (option.userObject() instanceof Field field
-          && field.getAnnotation(Option.class) instanceof Option declared) {
+      if (option.userObject() instanceof Field field && field.isAnnotationPresent(Option.class)) {
         VARIABLE
-            .matcher(declared.defaultValue())
+            .matcher(field.getAnnotation(Option.class).defaultValue())
             .results()
             .forEach(found -> variables.put(found.group(1), "x"));
       }

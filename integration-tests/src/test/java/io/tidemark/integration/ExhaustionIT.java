@@ -90,8 +90,9 @@ final class ExhaustionIT {
   void aStalledReaderOfTheSocketDoesNotPreventTheExit() throws Exception {
     try (ServerSocket reader = new ServerSocket(0, 1, InetAddress.ofLiteral("127.0.0.1"))) {
       ProcessBuilder jvm = jvm("server", "output,thread");
-      String redirect = "exec \"$0\" \"$@\" >/dev/tcp/127.0.0.1/%d 2>&1";
-      jvm.command().addAll(0, List.of("bash", "-c", redirect.formatted(reader.getLocalPort())));
+      String redirect =
+          "exec \"$0\" \"$@\" >/dev/tcp/127.0.0.1/%d 2>&1".formatted(reader.getLocalPort());
+      jvm.command().addAll(0, List.of("bash", "-c", redirect));
 
       assertEquals(ABORTED, exitOf(jvm.start()));
       assertTrue(Files.readString(report()).contains("unable to create native thread"));

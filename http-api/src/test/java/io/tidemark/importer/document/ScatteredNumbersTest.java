@@ -23,8 +23,16 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class ScatteredNumbersTest {
 
   private static final String HEADER = "Número,Nota Fiscal,Data";
-  private static final IntUnaryOperator HOUSES = i -> 1 + i * 389 % 997;
-  private static final IntUnaryOperator RUN = i -> 801 + i;
+  private static final IntUnaryOperator HOUSES = ScatteredNumbersTest::house;
+  private static final IntUnaryOperator RUN = ScatteredNumbersTest::invoice;
+
+  private static int house(int row) {
+    return 1 + row * 389 % 997;
+  }
+
+  private static int invoice(int row) {
+    return 801 + row;
+  }
 
   /** Returns a file with one document a day, in a random order. */
   private static String file(
@@ -130,7 +138,7 @@ final class ScatteredNumbersTest {
     assertTrue(warns(file(HEADER, 30, i -> 99 + i * 20 - i % 3 * 45, RUN)), "invoiced late");
     assertTrue(warns(file(HEADER, 30, HOUSES, i -> i + 1)), "a row counter");
     assertTrue(warns(file(HEADER, 30, HOUSES, i -> 51 + i * 7 % 30)), "a sorted page");
-    assertTrue(warns(file(HEADER, 30, i -> 1_000 + HOUSES.applyAsInt(i), RUN)), "random numbers");
+    assertTrue(warns(file(HEADER, 30, i -> 1_000 + house(i), RUN)), "random numbers");
     assertTrue(warns(file("Invoice no,Order,Date", 30, HOUSES, RUN)), "a certain heading");
     assertTrue(warns(file("Number,Order,Order date", 30, HOUSES, RUN)), "the orders' dates");
   }

@@ -23,7 +23,7 @@ public final class RedactingStream extends OutputStream {
     RedactingStream redacting = new RedactingStream(stream);
     // Without automatic flushing, which could cut a credential in two.
     return new PrintStream(redacting, false, stream.charset()) {
-      /** Loading LMDB flushes, and must not wait for the lock of a write to a stalled reader. */
+      // Loading LMDB flushes, and must not wait for the lock of a write to a stalled reader.
       @Override
       public void flush() {
         if (redacting.hasUnfinishedLine) {
