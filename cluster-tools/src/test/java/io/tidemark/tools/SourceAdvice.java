@@ -50,7 +50,9 @@ record SourceAdvice(String file, String message, String command) {
   /** Prose, the first lines of files, and the labels of derived keys. */
   private static final Pattern NO_COMMAND =
       Pattern.compile(
-          "tidemark (command|witness|skips|checkpoint|restore 3|exact restore|opaque sequence|log entry|row|backup (key id|content)|key wrap|(api|signing) key id)\\b.*|tidemark snapshot");
+          "tidemark (command|witness|skips|checkpoint|restore 3|exact restore|opaque sequence|log"
+              + " entry|row|backup (key id|content)|key wrap|(api|signing) key id)\\b.*|tidemark"
+              + " snapshot");
 
   /** Returns the advice in the main sources of some modules, except for their help texts. */
   static List<SourceAdvice> in(List<String> modules) throws IOException {

@@ -86,7 +86,8 @@ final class NamespaceFindings {
     return switch (risk.cause()) {
       case HELD ->
           found.needingQuorum(
-              "Import the documents that were issued after the backup, so that a retry gets its old number. Then state the last numbers",
+              "Import the documents that were issued after the backup, so that a retry gets its old"
+                  + " number. Then state the last numbers",
               "tidemark namespace resume %s --after LAST_ID".formatted(target));
       case EXHAUSTED, FEW_VALUES, RETENTION_SHORTENS, WEEK_YEAR -> {
         RuleFix fix = risk.fix().orElseThrow();

@@ -126,7 +126,8 @@ final class ExhaustionIT {
         0, exitOf(new ProcessBuilder("sh", "-c", command).directory(directory.toFile()).start()));
     try (Stream<Path> left = Files.list(directory)) {
       assertEquals(
-          "hs_err_pid3.log hs_err_pid4.log hs_err_pid5.log hs_err_pid6.log hs_err_pid7.log identity",
+          "hs_err_pid3.log hs_err_pid4.log hs_err_pid5.log hs_err_pid6.log hs_err_pid7.log"
+              + " identity",
           left.map(file -> file.getFileName().toString()).sorted().collect(joining(" ")));
     }
   }

@@ -1,6 +1,5 @@
 package io.tidemark.node.access;
 
-
 import io.tidemark.core.access.TokenIssuerName;
 import io.tidemark.node.cluster.peer.Peers;
 import io.tidemark.node.config.HostPort;

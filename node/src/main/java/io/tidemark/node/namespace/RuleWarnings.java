@@ -133,7 +133,8 @@ final class RuleWarnings {
     return RuleFix.ofWeekYear(view, stored, rule)
         .map(
             fix ->
-                "YYYY and YY are the year of the ISO week, so IDs from around 1 January can show the wrong year; "
+                "YYYY and YY are the year of the ISO week, so IDs from around 1 January can show"
+                    + " the wrong year; "
                     + fix.advice()
                     + (fix.fields().isEmpty() ? "" : ": " + fix.arguments()));
   }

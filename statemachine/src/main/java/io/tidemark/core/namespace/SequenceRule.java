@@ -295,7 +295,8 @@ public record SequenceRule(
       advice =
           either
               + (compiled.isOpaque()
-                  ? "use a new namespace whose IDs look different, because an opaque template can't change"
+                  ? "use a new namespace whose IDs look different, because an opaque template can't"
+                        + " change"
                   : "widen the template, for example with {seq:N+}");
     } else if (lastValueOfMaxLength(series, epoch) <= max) {
       limit = "its max_length of %d characters".formatted(numbering.maxLength());

@@ -186,7 +186,8 @@ public final class MarkService {
     return line == null || line.reservedTotal() == 0
         ? Stream.empty()
         : Stream.of(
-            "clients that prefetch IDs can still hand out lower numbers, by default for a minute; wait that long before you insert rows with such numbers");
+            "clients that prefetch IDs can still hand out lower numbers, by default for a minute;"
+                + " wait that long before you insert rows with such numbers");
   }
 
   private static boolean isPlain(Raise raise) {

@@ -12,7 +12,8 @@ public final class MistakenRefs {
   /** What JavaScript, Java, Python, Go and SQL print for a missing value, as a whole word. */
   private static final Pattern MISSING_VALUE =
       Pattern.compile(
-          "undefined|\\[object Object]|(?<![\\p{L}\\p{N}])(?:null|NULL|None|nil|NaN)(?![\\p{L}\\p{N}])");
+          "undefined|\\[object"
+              + " Object]|(?<![\\p{L}\\p{N}])(?:null|NULL|None|nil|NaN)(?![\\p{L}\\p{N}])");
 
   private static final char BYTE_ORDER_MARK = 0xFEFF;
 
