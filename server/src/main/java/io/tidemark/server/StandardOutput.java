@@ -4,6 +4,8 @@ import static java.lang.foreign.ValueLayout.ADDRESS;
 import static java.lang.foreign.ValueLayout.JAVA_INT;
 import static java.lang.foreign.ValueLayout.JAVA_LONG;
 
+import io.tidemark.server.command.RedactingStream;
+import java.io.PrintStream;
 import java.lang.foreign.Arena;
 import java.lang.foreign.FunctionDescriptor;
 import java.lang.foreign.Linker;
@@ -17,10 +19,14 @@ import java.nio.file.Path;
  * Keeps a stalled reader of standard output from delaying the JVM's exit. A node logs to standard
  * error, but the JVM writes to standard output when it aborts or runs out of heap. Even the thread
  * that enforces {@code -XX:ErrorLogTimeout} does so before it ends the process.
+ *
+ * <p>Only the JVM's own writes give up. Those of Java code still wait, so a slow reader loses
+ * neither log lines nor a command's output.
  */
 public final class StandardOutput {
   private static final String PATH = "/proc/self/fd/1";
   private static final int DESCRIPTOR = 1;
+  private static final int ERROR_DESCRIPTOR = 2;
 
   /**
    * Standard error may be the same socket, so a busy reader gets some time. But the JVM writes
@@ -39,18 +45,27 @@ public final class StandardOutput {
 
   private StandardOutput() {}
 
-  /** Makes writes to a full pipe or socket fail instead of waiting. Works only on Linux. */
+  /**
+   * Makes the JVM's writes to a full pipe or socket fail instead of waiting. Works only on Linux.
+   */
   public static void limitWaits() {
     try (Arena arena = Arena.ofConfined()) {
       int type = (int) Files.getAttribute(Path.of(PATH), "unix:mode") & S_IFMT;
       if (type == S_IFIFO) {
+        System.setOut(retrying(DESCRIPTOR, System.out));
         reopenWithoutBlocking(arena);
       } else if (type == S_IFSOCK) {
+        System.setOut(retrying(DESCRIPTOR, System.out));
+        System.setErr(RedactingStream.around(retrying(ERROR_DESCRIPTOR, System.err)));
         setSendTimeout(arena);
       }
     } catch (Throwable _) {
       // The node works without this, and standard output stays as it was.
     }
+  }
+
+  private static PrintStream retrying(int descriptor, PrintStream replaced) {
+    return new PrintStream(new RetryingOutput(descriptor), false, replaced.charset());
   }
 
   /**
@@ -67,7 +82,10 @@ public final class StandardOutput {
     }
   }
 
-  /** A socket, such as that of systemd's journal, can't be reopened. */
+  /**
+   * A socket, such as that of systemd's journal, can't be reopened. So the timeout also applies to
+   * standard error, and to any process that shares the socket.
+   */
   private static void setSendTimeout(Arena arena) throws Throwable {
     MemorySegment timeval = arena.allocateFrom(JAVA_LONG, 0, SEND_MICROS_MAX);
     var _ =
