@@ -53,7 +53,7 @@ public record RaftSettings(
   static final int RETRY_CACHE_MILLIS = 2_000;
 
   /** The maximum number of bytes that Ratis sends or stores at once. */
-  static final int APPEND_BYTES_MAX = LogSegmentFile.RECORD_BYTES_MAX;
+  public static final int APPEND_BYTES_MAX = LogSegmentFile.RECORD_BYTES_MAX;
 
   /** The maximum number of entries that Ratis sends at once. */
   static final int APPEND_ENTRIES_MAX = 1_024;

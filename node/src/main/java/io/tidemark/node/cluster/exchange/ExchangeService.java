@@ -3,8 +3,10 @@ package io.tidemark.node.cluster.exchange;
 import io.tidemark.node.cluster.buffer.PeerBuffers;
 import io.tidemark.node.cluster.tls.PeerTransport;
 import io.tidemark.node.support.failure.Causes;
+import io.tidemark.replica.ratis.RaftSettings;
 import java.util.concurrent.TimeUnit;
 import org.apache.ratis.grpc.server.GrpcServices;
+import org.apache.ratis.thirdparty.io.grpc.DecompressorRegistry;
 import org.apache.ratis.thirdparty.io.grpc.ServerServiceDefinition;
 import org.apache.ratis.thirdparty.io.grpc.Status;
 import org.apache.ratis.thirdparty.io.grpc.netty.NettyServerBuilder;
@@ -18,6 +20,9 @@ public final class ExchangeService {
   /** The shortest keepalive interval that peers may use. */
   private static final long KEEP_ALIVE_PERMITTED_MILLIS_MIN = 1_000;
 
+  /** The largest append, and room for its other fields. Ratis would accept 64 MiB. */
+  private static final int REQUEST_BYTES_MAX = RaftSettings.APPEND_BYTES_MAX + (1 << 20);
+
   private ExchangeService() {}
 
   /** Adds the exchange to the server that Ratis builds for its peers. */
@@ -25,7 +30,7 @@ public final class ExchangeService {
       PeerExchange exchange, PeerTransport transport, PeerIdentity identity) {
     return (builder, types) ->
         types.contains(GrpcServices.Type.SERVER)
-            ? addTo(builder, exchange, transport, identity)
+            ? addTo(builder.maxInboundMessageSize(REQUEST_BYTES_MAX), exchange, transport, identity)
             : builder;
   }
 
@@ -39,6 +44,9 @@ public final class ExchangeService {
         .protocolNegotiator(
             new PeerBuffers(transport.serverNegotiator(), PlatformDependent.maxDirectMemory()))
         .addTransportFilter(PeerBuffers.HANDSHAKES)
+        .decompressorRegistry(
+            DecompressorRegistry.getDefaultInstance()
+                .with(new NonExpandingGzip(), /* advertised= */ true))
         .executor(PeerThreads.SHARED)
         .intercept(new MessageChecksums())
         .intercept(new MemberConnections())
@@ -68,9 +76,10 @@ public final class ExchangeService {
     addMethod(builder, PeerRpc.REPORT_TRAFFIC, exchange);
     addMethod(builder, PeerRpc.REPORT_ARCHIVE, exchange);
     addMethod(builder, PeerRpc.PROBE_STORE, exchange);
-    addMethod(builder, PeerRpc.ISSUER_PROPOSE, exchange);
-    addMethod(builder, PeerRpc.ISSUER_POLL, exchange);
-    addMethod(builder, PeerRpc.ISSUER_WATCH, exchange);
+    IssuerCallLimit issuers = new IssuerCallLimit(Runtime.getRuntime().maxMemory() / 4);
+    builder.addMethod(issuers.define(PeerRpc.ISSUER_PROPOSE, exchange));
+    builder.addMethod(issuers.define(PeerRpc.ISSUER_POLL, exchange));
+    builder.addMethod(issuers.define(PeerRpc.ISSUER_WATCH, exchange));
     return builder.build();
   }
 
@@ -88,13 +97,13 @@ public final class ExchangeService {
                             observer.onNext(response);
                             observer.onCompleted();
                           } else {
-                            observer.onError(failure(thrown));
+                            observer.onError(failure(thrown).asException());
                           }
                         })));
   }
 
-  private static Exception failure(Throwable thrown) {
+  static Status failure(Throwable thrown) {
     Throwable cause = Causes.unwrap(thrown);
-    return Status.INTERNAL.withDescription(Causes.message(cause)).withCause(cause).asException();
+    return Status.INTERNAL.withDescription(Causes.message(cause)).withCause(cause);
   }
 }

@@ -23,7 +23,7 @@ import org.apache.ratis.thirdparty.io.grpc.ServerInterceptor;
  */
 final class MessageChecksums implements ServerInterceptor {
 
-  private static final String ENCODING = "gzip";
+  static final String ENCODING = "gzip";
 
   static {
     // This registry belongs to Ratis' private copy of gRPC.
