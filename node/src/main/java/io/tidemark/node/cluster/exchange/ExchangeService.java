@@ -42,7 +42,8 @@ public final class ExchangeService {
       PeerIdentity identity) {
     return builder
         .protocolNegotiator(
-            new PeerBuffers(transport.serverNegotiator(), PlatformDependent.maxDirectMemory()))
+            new PeerBuffers(
+                transport.serverNegotiator(), bufferBytes(PlatformDependent.maxDirectMemory())))
         .addTransportFilter(PeerBuffers.HANDSHAKES)
         .decompressorRegistry(
             DecompressorRegistry.getDefaultInstance()
@@ -54,6 +55,15 @@ public final class ExchangeService {
         .intercept(new CallerCheck()) // The last interceptor runs first.
         .permitKeepAliveTime(KEEP_ALIVE_PERMITTED_MILLIS_MIN, TimeUnit.MILLISECONDS)
         .addService(definition(exchange));
+  }
+
+  /**
+   * Returns the direct memory that {@link PeerBuffers} divides. An append occupies up to twice its
+   * size, and without TLS a connection's first one must fit the share of non-members. Otherwise a
+   * follower that is behind would never catch up.
+   */
+  static long bufferBytes(long directBytesMax) {
+    return Math.max(directBytesMax, 16L * RaftSettings.APPEND_BYTES_MAX);
   }
 
   static ServerServiceDefinition definition(PeerExchange exchange) {

@@ -2,6 +2,7 @@ package io.tidemark.node.cluster.exchange;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.tidemark.node.cluster.buffer.PeerBuffers;
 import io.tidemark.node.cluster.tls.PeerTransport;
 import io.tidemark.replica.ratis.RaftSettings;
 import java.io.IOException;
@@ -24,6 +25,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** The requests that the port of a running Raft server accepts. */
 @Timeout(120)
 final class RequestSizeTest {
+  /** A quarter of this would not hold the largest append. */
+  private static final int DIRECT_BYTES_MAX = 32 << 20;
 
   @ParameterizedTest
   @CsvSource({"1, false, true", "2, false, false", "1, true, false"})
@@ -38,6 +41,10 @@ final class RequestSizeTest {
                 NettyServerBuilder.forAddress(new InetSocketAddress("127.0.0.1", 0))
                     .maxInboundMessageSize(Integer.MAX_VALUE),
                 EnumSet.of(GrpcServices.Type.SERVER))
+            .protocolNegotiator(
+                new PeerBuffers(
+                    PeerTransport.plaintext().serverNegotiator(),
+                    ExchangeService.bufferBytes(DIRECT_BYTES_MAX)))
             .build()
             .start();
     CompressorRegistry compressing = CompressorRegistry.newEmptyInstance();
