@@ -65,7 +65,7 @@ final class BufferBudget {
   /** The bytes of one connection. The budget's lock guards changes of its fields. */
   final class Account {
     private final Runnable close;
-    private Share share = others;
+    private volatile Share share = others;
     private volatile State state = State.OPEN;
     private long bytes;
 
@@ -76,6 +76,10 @@ final class BufferBudget {
     /** Returns false once the connection is closing. It must then stop filling buffers. */
     boolean isOpen() {
       return state == State.OPEN;
+    }
+
+    boolean isMember() {
+      return share == members;
     }
 
     void take(int count) {

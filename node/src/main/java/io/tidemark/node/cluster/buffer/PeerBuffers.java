@@ -14,6 +14,8 @@ import org.apache.ratis.thirdparty.io.grpc.netty.ProtocolNegotiationEvent;
 import org.apache.ratis.thirdparty.io.netty.channel.ChannelHandler;
 import org.apache.ratis.thirdparty.io.netty.channel.ChannelHandlerContext;
 import org.apache.ratis.thirdparty.io.netty.channel.ChannelInboundHandlerAdapter;
+import org.apache.ratis.thirdparty.io.netty.handler.codec.http2.Http2ConnectionAdapter;
+import org.apache.ratis.thirdparty.io.netty.handler.codec.http2.Http2Stream;
 import org.apache.ratis.thirdparty.io.netty.util.AsciiString;
 import org.apache.ratis.thirdparty.io.netty.util.ReferenceCountUtil;
 import org.jspecify.annotations.Nullable;
@@ -35,6 +37,9 @@ public final class PeerBuffers implements ProtocolNegotiator {
 
   /** The heap that a connection occupies. It counts until the handshake, which anyone can begin. */
   private static final int HANDSHAKE_BYTES = 32 << 10;
+
+  /** The heap that a call occupies before the server can refuse it. */
+  private static final int CALL_BYTES = 2 << 10;
 
   /** Learns of finished handshakes. The server must have this filter. */
   public static final ServerTransportFilter HANDSHAKES =
@@ -76,7 +81,9 @@ public final class PeerBuffers implements ProtocolNegotiator {
 
   @Override
   public ChannelHandler newHandler(GrpcHttp2ConnectionHandler connection) {
-    return new Connection(negotiator.newHandler(connection));
+    Connection first = new Connection(negotiator.newHandler(connection));
+    connection.connection().addListener(new OpenCalls(first.account));
+    return first;
   }
 
   @Override
@@ -92,6 +99,35 @@ public final class PeerBuffers implements ProtocolNegotiator {
           "unfinished requests or unread responses fill the Raft port's buffers, so connections"
               + " are being closed, such as one from {}; only nodes should reach this port",
           from);
+    }
+  }
+
+  /**
+   * Counts a connection's calls on its event loop, which accepts them faster than other threads
+   * refuse them. A member's calls don't count, because it may make one for each waiting request.
+   */
+  private static final class OpenCalls extends Http2ConnectionAdapter {
+    private final BufferBudget.Account account;
+    private int counted;
+
+    OpenCalls(BufferBudget.Account account) {
+      this.account = account;
+    }
+
+    @Override
+    public void onStreamActive(Http2Stream stream) {
+      if (!account.isMember()) {
+        counted++;
+        account.take(CALL_BYTES);
+      }
+    }
+
+    @Override
+    public void onStreamClosed(Http2Stream stream) {
+      if (counted > 0) {
+        counted--;
+        account.release(CALL_BYTES);
+      }
     }
   }
 

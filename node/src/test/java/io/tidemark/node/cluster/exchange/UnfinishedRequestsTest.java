@@ -2,6 +2,7 @@ package io.tidemark.node.cluster.exchange;
 
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import io.tidemark.core.value.NodeName;
@@ -23,7 +24,17 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+import org.apache.ratis.thirdparty.io.grpc.CallOptions;
+import org.apache.ratis.thirdparty.io.grpc.ClientCall;
+import org.apache.ratis.thirdparty.io.grpc.ManagedChannel;
+import org.apache.ratis.thirdparty.io.grpc.Metadata;
+import org.apache.ratis.thirdparty.io.grpc.MethodDescriptor.MethodType;
 import org.apache.ratis.thirdparty.io.grpc.Server;
+import org.apache.ratis.thirdparty.io.grpc.Status;
+import org.apache.ratis.thirdparty.io.grpc.netty.NettyChannelBuilder;
 import org.apache.ratis.thirdparty.io.grpc.netty.NettyServerBuilder;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -43,6 +54,11 @@ final class UnfinishedRequestsTest {
   private static final int STALLED = DIRECT_BYTES_MAX / 2 / STALL_BYTES;
 
   private static final int SILENT = 256;
+
+  /** If they counted, these would exceed even the members' share. */
+  private static final int OPEN_CALLS = 7_000;
+
+  private static final ReadIndex.Request READ = new ReadIndex.Request("c", 1);
 
   private final byte[] entry = new byte[2 * STALL_BYTES];
   private final List<AutoCloseable> open = new ArrayList<>();
@@ -87,6 +103,57 @@ final class UnfinishedRequestsTest {
     assertFalse(issuer.call(N1, once, PeerRpc.ISSUER_WATCH, watch, 30_000).join().serving());
   }
 
+  @Test
+  void aMemberMayHaveManyOpenCallsButOthersMayNot() throws IOException {
+    CompletableFuture<Void> allArrived = new CompletableFuture<>();
+    CountDownLatch missing = new CountDownLatch(OPEN_CALLS);
+    PeerExchange waiting =
+        new ExchangeTest.EchoExchange() {
+          @Override
+          public CompletableFuture<ReadIndex.Response> readIndex(ReadIndex.Request request) {
+            missing.countDown();
+            if (missing.getCount() == 0) {
+              allArrived.complete(null);
+            }
+            return allArrived.thenCompose(_ -> super.readIndex(request));
+          }
+        };
+    int port = serve(PeerTransport.plaintext(), waiting);
+    ExchangeClient member = client(PeerTls.OFF, "n2");
+    HostPort address = new HostPort(LOOPBACK.getHostAddress(), port);
+    member.call(N1, address, PeerRpc.PROBE, new Probe.Request("n2"), DEADLINE_MILLIS).join();
+    Stream.generate(() -> member.call(N1, address, PeerRpc.READ_INDEX, READ, DEADLINE_MILLIS))
+        .limit(OPEN_CALLS)
+        .toList()
+        .forEach(CompletableFuture::join);
+
+    ManagedChannel other =
+        NettyChannelBuilder.forAddress(address.host(), port)
+            .usePlaintext()
+            .directExecutor()
+            .build();
+    open.add(other::shutdownNow);
+    CompletableFuture<Status> firstEnd = new CompletableFuture<>();
+    for (int i = 0; i < OPEN_CALLS; i++) {
+      // The client sends the headers of a unary call only with its request.
+      other
+          .newCall(
+              PeerRpc.READ_INDEX.descriptor().toBuilder()
+                  .setType(MethodType.BIDI_STREAMING)
+                  .build(),
+              CallOptions.DEFAULT)
+          .start(
+              new ClientCall.Listener<>() {
+                @Override
+                public void onClose(Status status, Metadata trailers) {
+                  firstEnd.complete(status);
+                }
+              },
+              new Metadata());
+    }
+    assertEquals(Status.Code.UNAVAILABLE, firstEnd.orTimeout(1, TimeUnit.MINUTES).join().getCode());
+  }
+
   private void assertOnlyOthersAreClosed(PeerTls server, PeerTls member, PeerTls issuer)
       throws IOException {
     int port = serve(new PeerTransport(server, InstantSource.system()));
@@ -126,10 +193,14 @@ final class UnfinishedRequestsTest {
   }
 
   private int serve(PeerTransport transport) throws IOException {
+    return serve(transport, new ExchangeTest.EchoExchange());
+  }
+
+  private int serve(PeerTransport transport, PeerExchange exchange) throws IOException {
     Server server =
         ExchangeService.addTo(
                 NettyServerBuilder.forAddress(new InetSocketAddress(LOOPBACK, 0)),
-                new ExchangeTest.EchoExchange(),
+                exchange,
                 transport,
                 ExchangeTest.identity("n1"))
             .protocolNegotiator(new PeerBuffers(transport.serverNegotiator(), DIRECT_BYTES_MAX))
