@@ -38,17 +38,35 @@ record DateOrder(
   private static final int SKIPPED_MAX = 100;
 
   /**
-   * Returns the date of a neighbour with which a day would be out of order.
+   * The result of a search in one direction.
    *
+   * @param day that of the nearest number that counts, if one was found
+   * @param isHidden whether the search ended in a run of voided and expired numbers
+   */
+  private record Neighbour(Optional<String> day, boolean isHidden) {}
+
+  /**
+   * Returns why a number can't have a day, or null.
+   *
+   * @param recorded the day that it has now; empty if it has none
    * @param rows the whole import, whose dates count in place of the recorded ones
    */
-  Optional<String> contradiction(long value, String day, List<ImportRow> rows) {
-    return dayOfNeighbour(value, -1, rows)
-        .filter(before -> before.compareTo(day) > 0)
-        .or(
-            () ->
-                dayOfNeighbour(value, 1, rows)
-                    .filter(after -> !after.isEmpty() && after.compareTo(day) < 0));
+  @Nullable String refusal(long value, String recorded, String day, List<ImportRow> rows) {
+    boolean countsUndecided = featureLevel >= FeatureLevel.UNDECIDED_DATES;
+    for (int direction : new int[] {-1, 1}) {
+      Neighbour neighbour = neighbour(value, direction, rows);
+      String other = neighbour.day().orElse("");
+      if (!other.isEmpty() && day.compareTo(other) * direction > 0) {
+        return "is out of order with %s, the date of a neighbouring document%s"
+            .formatted(other, countsUndecided ? " or open transaction" : "");
+      }
+      boolean approaches = recorded.isEmpty() || day.compareTo(recorded) * direction > 0;
+      if (countsUndecided && neighbour.isHidden() && approaches) {
+        return "can't be checked for order, because %d or more voided or expired numbers %s this one"
+            .formatted(SKIPPED_MAX, direction < 0 ? "precede" : "follow");
+      }
+    }
+    return null;
   }
 
   /**
@@ -78,7 +96,8 @@ record DateOrder(
                 number.line(),
                 details.series(),
                 transition.featureLevel())
-            .dayOfNeighbour(line.highWaterMark(), -1, List.of())
+            .neighbour(line.highWaterMark(), -1, List.of())
+            .day()
             .filter(day -> day.compareTo(line.lastDay()) < 0)
             .orElse(line.lastDay());
     transition.put(
@@ -101,21 +120,22 @@ record DateOrder(
   }
 
   /**
-   * Returns the day of the nearest number that counts.
+   * Searches for the nearest number that counts.
    *
    * @param direction -1 or 1
    */
-  private Optional<String> dayOfNeighbour(long value, int direction, List<ImportRow> rows) {
+  private Neighbour neighbour(long value, int direction, List<ImportRow> rows) {
     long next = value + direction * namespace.sequenceAt(namespace.templateVersion()).step();
     if (next < 0) {
-      return Optional.empty();
+      return new Neighbour(Optional.empty(), false);
     }
     Optional<String> adjacent = dayOf(next, Register.byValue(view, namespace, line, next), rows);
     if (adjacent.isPresent()) {
-      return adjacent;
+      return new Neighbour(adjacent, false);
     }
     List<String> found = new ArrayList<>(1);
     int[] skipped = new int[1];
+    boolean[] sawDocument = new boolean[1];
     Register.Visitor first =
         (position, document) -> {
           // The position of a batch is that of its last value.
@@ -124,6 +144,7 @@ record DateOrder(
                   ? document.range().first()
                   : position.value();
           dayOf(nearest, document, rows).ifPresent(found::add);
+          sawDocument[0] |= document != null;
           return found.isEmpty() && ++skipped[0] < SKIPPED_MAX;
         };
     Position from = new Position(line.label(), next);
@@ -132,7 +153,8 @@ record DateOrder(
     } else {
       new RegisterScan(view, namespace).byValue(line.namespaceNumber(), line.label(), from, first);
     }
-    return found.stream().findFirst();
+    // Long runs of documents without dates are common, and an import must be able to date them.
+    return new Neighbour(found.stream().findFirst(), skipped[0] == SKIPPED_MAX && !sawDocument[0]);
   }
 
   /** Returns the day of a number, or nothing if the number doesn't count. */

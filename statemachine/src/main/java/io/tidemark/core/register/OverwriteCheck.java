@@ -72,12 +72,11 @@ record OverwriteCheck(
     if (!rule.numbering().chronological()) {
       return null;
     }
-    return new DateOrder(view, namespace, number.line(), corrected.series(), featureLevel)
-        .contradiction(number.first(), corrected.documentDay(), rows)
-        .map(
-            other ->
-                "is out of order with %s, the date of a neighbouring document or open transaction; if the dates are right, set \"chronological\" to false for this import"
-                    .formatted(other))
-        .orElse(null);
+    String disorder =
+        new DateOrder(view, namespace, number.line(), corrected.series(), featureLevel)
+            .refusal(number.first(), known.details().documentDay(), corrected.documentDay(), rows);
+    return disorder == null
+        ? null
+        : disorder + "; if the dates are right, set \"chronological\" to false for this import";
   }
 }

@@ -24,6 +24,7 @@ import io.tidemark.core.value.DocumentDetails;
 import io.tidemark.core.value.FeatureLevel;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -169,6 +170,35 @@ final class OverwriteRulesTest {
     assertEquals(day(5), lastDay());
   }
 
+  @ParameterizedTest
+  @ValueSource(ints = {99, 100})
+  void aLongRunOfVoidedNumbersLetsNoDatePass(int voided) {
+    long after = separateByVoidedNumbers(FeatureLevel.LATEST, voided);
+
+    assertConflict("date", overwriting(dated(1, 12)));
+    assertConflict("date", overwriting(dated(after, 4)));
+    accept(overwriting(dated(1, 4), dated(after, 12)));
+  }
+
+  @Test
+  void atLevelElevenALongRunOfVoidedNumbersHidesTheNeighbour() {
+    separateByVoidedNumbers(11, 100);
+
+    accept(overwriting(dated(1, 12)));
+  }
+
+  @Test
+  void aLongRunOfDocumentsWithoutDatesCanBeDatedInParts() {
+    formChronological(FeatureLevel.LATEST);
+    cluster.imported(
+        "invoices",
+        LongStream.rangeClosed(1, 150)
+            .mapToObj(value -> stated(value, "", DocumentDetails.UNKNOWN_DATE))
+            .toArray(ImportRow[]::new));
+
+    accept(overwriting(stated(1, "", day(5))));
+  }
+
   @Test
   void anOpenLastNumberKeepsItsDateAsTheLastDay() {
     formChronological(FeatureLevel.LATEST);
@@ -227,6 +257,19 @@ final class OverwriteRulesTest {
     cluster.create(
         "invoices",
         NamespaceRule.of(RegisterCluster.GAPLESS.withNumbering(new Numbering(0, true, false))));
+  }
+
+  /** Returns the number of a document of the 11th. The first document is of the 5th. */
+  private long separateByVoidedNumbers(int level, int voided) {
+    formChronological(level);
+    cluster.imported("invoices", dated(1, 5));
+    for (int i = 0; i < voided; i++) {
+      openEarly("t" + i, 8);
+      accept(voiding("t" + i));
+    }
+    long after = voided + 2L;
+    cluster.imported("invoices", dated(after, 11));
+    return after;
   }
 
   private void openEarly(String id, int day) {
