@@ -1,6 +1,5 @@
 package io.tidemark.node.log;
 
-import io.tidemark.core.ReplicatedState;
 import io.tidemark.core.access.AccessCommand;
 import io.tidemark.core.command.Command;
 import io.tidemark.core.command.Entry;
@@ -11,7 +10,6 @@ import io.tidemark.core.compensation.CompensationCommand;
 import io.tidemark.core.document.IdempotentCommand;
 import io.tidemark.core.lease.LeaseCommand;
 import io.tidemark.core.line.LineCommand;
-import io.tidemark.core.state.Tables;
 import io.tidemark.core.state.View;
 import io.tidemark.core.tenant.TenantCommand;
 import io.tidemark.core.transaction.TransactionCommand;
@@ -21,6 +19,7 @@ import io.tidemark.node.service.request.Problem;
 import io.tidemark.node.service.request.ProblemException;
 import io.tidemark.node.service.request.RequestContext;
 import io.tidemark.node.service.request.RunningRequest;
+import io.tidemark.replica.apply.Trial;
 import io.tidemark.store.ScratchTables;
 import java.util.List;
 import java.util.Set;
@@ -133,11 +132,8 @@ public final class ClientCommands {
     Entry entry = proposer.entryOf(command, context);
     return state.readLocal(
         view -> {
-          Tables scratch = new ScratchTables(view);
-          LogPosition last = view.cluster().applied();
-          accepted(
-              ReplicatedState.apply(
-                  scratch, new LogPosition(last.term(), last.index() + 1), entry));
+          ScratchTables scratch = new ScratchTables(view);
+          accepted(Trial.applyTo(scratch, entry));
           return query.apply(scratch);
         });
   }

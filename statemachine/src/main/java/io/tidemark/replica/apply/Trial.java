@@ -20,10 +20,15 @@ public final class Trial {
 
   /** Returns the replies that the entry would get if it were the next one. */
   public static List<Reply> apply(View view, Entry entry) {
-    LogPosition last = view.cluster().applied();
+    return applyTo(new ScratchTables(view), entry);
+  }
+
+  /** As {@link #apply}, for a caller that goes on to read the changes. */
+  public static List<Reply> applyTo(ScratchTables scratch, Entry entry) {
+    LogPosition last = scratch.cluster().applied();
     List<Reply> replies =
         ReplicatedState.apply(
-            new ScratchTables(view),
+            scratch,
             new LogPosition(last.term(), last.index() + 1),
             EntryEncoding.decode(EntryEncoding.encode(entry)));
     return ReplyEncoding.decode(ReplyEncoding.encode(replies));
