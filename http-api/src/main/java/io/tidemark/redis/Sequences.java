@@ -244,7 +244,7 @@ final class Sequences {
    */
   private Result<Boolean> createOrRevive(
       Client client, RedisKey key, RedisKeyRequest.Create create, CounterRaise raise) {
-    Result<Boolean> created = createNamespace(client, key, create.last() + 1);
+    Result<Boolean> created = createNamespace(client, key, create.last() + 1, true);
     if (create.ifAbsent() || !failedWith(created, Problem.Code.RULE_FROZEN)) {
       return created;
     }
@@ -272,11 +272,11 @@ final class Sequences {
           Result.attempt(
               () -> {
                 check.accept(deleted);
-                return createNamespace(client, key, deleted.start()).orThrow();
+                return createNamespace(client, key, deleted.start(), false).orThrow();
               });
       case Result.Failure<DeletedCounter>(Problem problem) ->
           problem.code() == Problem.Code.NAMESPACE_NOT_FOUND
-              ? createNamespace(client, key, SequenceRule.DEFAULT.start())
+              ? createNamespace(client, key, SequenceRule.DEFAULT.start(), false)
               : Result.failure(problem);
     };
   }
@@ -373,7 +373,13 @@ final class Sequences {
     return Result.of(true);
   }
 
-  private Result<Boolean> createNamespace(Client client, RedisKey redisKey, long start) {
+  /**
+   * Creates a key. If that is refused, the error says what to run instead.
+   *
+   * @param isRequested whether the client gave the start, so that the advice must end with a raise
+   */
+  private Result<Boolean> createNamespace(
+      Client client, RedisKey redisKey, long start, boolean isRequested) {
     NamespaceName name = redisKey.name();
     NamespaceKey key = new NamespaceKey(client.context().tenant(), name);
     Problem refusal = node.admission().refusal(client.context().caller(), Permission.MANAGE, name);
@@ -387,11 +393,12 @@ final class Sequences {
     Result<Boolean> created = client.login().counters().create(client, redisKey, start);
     if (created instanceof Result.Failure<Boolean>(Problem problem)
         && problem.code() == Problem.Code.RULE_FROZEN) {
+      long next = isRequested ? start : SequenceRule.DEFAULT.start();
       return Result.failure(
           Problem.refused(
               problem.code(),
               "namespace %s was deleted, and can only be recreated with its previous rule; %s"
-                  .formatted(name, SetAdvice.recreate(key, start))));
+                  .formatted(name, SetAdvice.recreate(key, next))));
     }
     return created;
   }

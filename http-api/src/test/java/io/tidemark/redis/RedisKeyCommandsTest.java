@@ -303,7 +303,9 @@ final class RedisKeyCommandsTest {
     node.put("k", NamespaceRule.of(SequenceRule.DEFAULT.withStart(6)));
     redis.expect("INCR k => :6");
     node.delete("k");
-    redis.expect("SET k 99 => -ERR rule_frozen: .* raise k 100\nINCR k => -ERR rule_frozen.*");
+    redis.expect("SET k 99 => -ERR rule_frozen: .* raise k 100");
+    // A raise to the old start would be refused.
+    redis.expect("INCR k => -ERR rule_frozen: .* start=OLD_START\\)");
   }
 
   @Test
