@@ -8,6 +8,7 @@ import io.tidemark.node.recovery.restore.RestoreForecast;
 import io.tidemark.node.recovery.restore.RestorePlan;
 import java.time.Duration;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,6 +23,9 @@ record BoundsText(RestorePlan plan, RestoreForecast forecast, @Nullable ApiKeyTe
     ObjectNode raised = json.putObject("raised_namespaces");
     forecast.raised().forEach((name, values) -> raised.put(name, values.toString()));
     forecast.held().forEach(json.putArray("held")::add);
+    Stream.concat(forecast.raised().keySet().stream(), forecast.held().stream())
+        .filter(forecast.deleted()::contains)
+        .forEach(json.putArray("deleted")::add);
     forecast.unused().forEach(json.putArray("unused")::add);
     forecast.warnings().forEach(json.putArray("warnings")::add);
     json.put("incarnations_passed", Long.toString(plan.incarnationsMax()));

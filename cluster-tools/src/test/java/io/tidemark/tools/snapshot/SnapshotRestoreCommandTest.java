@@ -414,6 +414,7 @@ final class SnapshotRestoreCommandTest {
     CommandRun run = restore(backup, "--hold", "held/invoices");
 
     assertEquals("[\"held/invoices\"]", json(run).path("held").toString());
+    assertEquals("[\"held/invoices\"]", json(run).path("deleted").toString());
     assertTrue(run.err().contains("gone/invoices (deleted) by 5"), run.err());
     assertFalse(run.err().contains("matches no sequence"), run.err());
     assertFalse(run.err().contains("purged"), run.err());
