@@ -83,6 +83,9 @@ final class ImportPlan {
 
   /** Call this once, before the other methods. */
   FileFindings check(FileContent content, FileLimits limits) throws IOException {
+    if (isHeld()) {
+      findings.noteHold();
+    }
     try (TableFile table = TableFile.open(content, options.encoding(), limits)) {
       IdFormat ids = IdFormat.of(namespace);
       DocumentFile file = DocumentFile.of(table, options, ids, limits, findings);
@@ -271,7 +274,7 @@ final class ImportPlan {
     if (!totals.hasNewDocuments()) {
       return;
     }
-    boolean held = namespace.mark() != null && Boolean.TRUE.equals(namespace.mark().held());
+    boolean held = isHeld();
     if (IdFormat.isOpaque(namespace) && !held) {
       findings.warn(
           "each {opaque} sequence has its own order, so IDs from another cluster, tenant, namespace"
@@ -369,6 +372,10 @@ final class ImportPlan {
           highest.id(), highest.row());
     }
     return List.of();
+  }
+
+  private boolean isHeld() {
+    return namespace.mark() != null && Boolean.TRUE.equals(namespace.mark().held());
   }
 
   private boolean isUnused(ImportedLine line) {

@@ -35,6 +35,7 @@ public final class FileFindings {
   private final Map<List<String>, SuggestedOption> remedies = new LinkedHashMap<>();
   private FileLayout layout = FileLayout.UNKNOWN;
   private boolean isComparison;
+  private boolean isHeld;
 
   private static final class Occurrences {
     final List<Integer> rows = new ArrayList<>();
@@ -53,6 +54,15 @@ public final class FileFindings {
     FileFindings findings = new FileFindings();
     findings.isComparison = true;
     return findings;
+  }
+
+  /** Notes that the namespace is on hold, where every imported cancellation is final. */
+  public void noteHold() {
+    isHeld = true;
+  }
+
+  boolean isHeld() {
+    return isHeld;
   }
 
   boolean isComparison() {

@@ -43,13 +43,21 @@ final class OrderCancellations {
     }
     findings.warn(
         "%d %s read as cancelled by the column '%s', which may not be about the documents; if they"
-            + " are valid, pass %s, and add --overwrite to undo this import's cancellations%s",
+            + " are valid, pass %s%s",
         count,
         count == 1 ? "row is" : "rows are",
         columns.heading(Column.STATE),
         words.stream().map("--state '%s=issued'"::formatted).collect(Collectors.joining(" ")),
-        (options.updates() || options.overwrites())
-            ? ". Cancelling a document that was recorded before is final"
-            : "");
+        howToUndo(options, findings));
+  }
+
+  private static String howToUndo(FileOptions options, FileFindings findings) {
+    if (findings.isHeld()) {
+      return ". A cancellation that is imported during a hold is final";
+    }
+    return (options.updates() || options.overwrites())
+        ? ", and add --overwrite to undo the cancellations of new documents. Cancelling a document"
+            + " that was recorded before is final"
+        : ", and add --overwrite to undo this import's cancellations";
   }
 }

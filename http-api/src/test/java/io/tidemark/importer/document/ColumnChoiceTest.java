@@ -152,6 +152,16 @@ final class ColumnChoiceTest {
   }
 
   @Test
+  void theWarningOfACancelledOrderPromisesOnlyWhatAnOverwriteCanUndo() throws Exception {
+    String text = "No,Order Status\n7,Cancelled";
+
+    String updating = ReadFile.of(PLAIN, text, "update true").warnings().getLast();
+    assertTrue(updating.matches(".*--overwrite .* of new documents.* before is final"), updating);
+    String held = ReadFile.duringAHold(text).warnings().getLast();
+    assertTrue(held.endsWith("during a hold is final") && !held.contains("--overwrite"), held);
+  }
+
+  @Test
   void aCancelledOrderIsAQuestionOnlyIfAnotherColumnDisagrees() throws Exception {
     for (String text : inBothOrders("No,Delivery status,Order status / 7,cancelled,cancelled")) {
       assertEquals(List.of("7 cancelled"), ReadFile.of(PLAIN, text).documents(), text);

@@ -36,6 +36,12 @@ record ReadFile(List<DocumentRow> rows, FileFindings findings) {
     return of(FileFindings.ofComparison(), PLAIN, text.getBytes(UTF_8));
   }
 
+  static ReadFile duringAHold(String text) throws IOException {
+    FileFindings findings = new FileFindings();
+    findings.noteHold();
+    return of(findings, PLAIN, text.getBytes(UTF_8));
+  }
+
   private static ReadFile of(FileFindings findings, String rule, byte[] bytes, String... options)
       throws IOException {
     FileOptions parsed = FileOptions.NONE;
