@@ -141,6 +141,8 @@ class ExchangeTest {
       stalled.set(1);
       assertThrows(
           CompletionException.class, client.call(N1, front, PeerRpc.STATUS, request, 1_000)::join);
+      // gRPC may give up the old connection on another thread.
+      Awaitility.await().until(() -> client.hasConnection(front) && opened.get() > 1);
       client.call(N1, front, PeerRpc.STATUS, request, DEADLINE_MILLIS).join();
       assertEquals(2, opened.get());
     }
