@@ -57,7 +57,7 @@ final class GenerateDocumentTest {
   void anApiKeyIsRefusedAsAnIdempotencyKey() {
     String secret = "b".repeat(43);
     String apiKey = "tmk_%s_%s_cccccc".formatted("a".repeat(16), secret);
-    try (FakeNode node = FakeNode.answering(200, "1")) {
+    try (FakeNode node = FakeNode.answering(200, "{\"id\":\"1\"}")) {
       CommandRun refused = run("generate", "--key", apiKey, "--endpoints", node.url());
       assertEquals(2, refused.exit());
       assertTrue(refused.err().contains("--api-key-file"), refused.err());
