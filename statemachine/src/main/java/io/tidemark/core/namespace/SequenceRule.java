@@ -296,7 +296,7 @@ public record SequenceRule(
           either
               + (compiled.isOpaque()
                   ? "use a new namespace whose IDs look different, because an opaque template can't"
-                        + " change"
+                      + " change"
                   : "widen the template, for example with {seq:N+}");
     } else if (lastValueOfMaxLength(series, epoch) <= max) {
       limit = "its max_length of %d characters".formatted(numbering.maxLength());
