@@ -1,4 +1,5 @@
 # shellcheck shell=bash
+# shellcheck disable=SC2034,SC2154 # It shares variables with benchmarks/run, which sources it.
 # The "refs" group of benchmarks/run: what new refs cost a cluster in its first minutes, while Java is compiling.
 
 young_cluster() {
