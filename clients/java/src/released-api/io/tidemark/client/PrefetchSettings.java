@@ -11,6 +11,10 @@ public final class PrefetchSettings {
 
   public native PrefetchSettings held(int a, int b);
 
+  public native PrefetchSettings heldAtLeast(int a);
+
+  public native PrefetchSettings heldAtMost(int a);
+
   public native boolean equals(Object a);
 
   public native int hashCode();

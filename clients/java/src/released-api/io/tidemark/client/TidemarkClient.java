@@ -85,6 +85,8 @@ public final class TidemarkClient implements AutoCloseable {
 
     public native TidemarkClient.Builder deadline(Duration a);
 
+    public native TidemarkClient.Builder prefetch(String a, PrefetchSettings b);
+
     public native TidemarkClient build();
   }
 }
