@@ -11,6 +11,9 @@ nodes=(1 2 3)  # Node N is in zoneN and has the address 10.200.0.1N. Its pods ar
 hub=10.200.0.1 # The control plane, and the bridge between the nodes.
 repository=tidemark.test/tidemark
 
+# The packages of the distroless base image that a node needs. Debian's JDK links to zlib, while Temurin includes it.
+base_packages=(libc6 libgcc-s1 libstdc++6 tzdata zlib1g)
+
 fail() {
   echo "deploy/test-kubernetes: $*" >&2
   exit 1

@@ -8,7 +8,8 @@ provide_layer() { # JDK
   [ -f "$checkout/cluster-tools/target/tidemark/tidemark.jar" ] \
     || fail "there is no distribution; build it with: ./tidemark version"
   inputs=$(cd "$checkout" && find "$1/release" cluster-tools/target/tidemark/{tidemark.jar,lib,conf,native} \
-    docker/{Dockerfile,conf,pack} packaging/own-runtime deploy/kubernetes/pack-image -type f -exec cksum {} + | sort | sha256sum)
+    docker/{Dockerfile,conf,pack} packaging/own-runtime deploy/kubernetes/{common.sh,pack-image} -type f -exec cksum {} + \
+    | sort | sha256sum)
   layer=$cache/layers/${inputs:0:16}.tar
   [ ! -f "$layer" ] || return 0
   echo "building the image"
