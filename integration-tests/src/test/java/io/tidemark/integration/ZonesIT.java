@@ -43,8 +43,8 @@ final class ZonesIT {
       assertTrue(metrics.contains("\n" + line), () -> line + " is not in " + metrics);
     }
     cluster.transferLeadership(preferred);
-    // Followers note the leader once a second. One that missed n3 would take its own election for
-    // a transfer from the earlier leader, and keep leadership for ten minutes.
+    // A follower that never saw n3 lead would take its own election for a transfer from the
+    // earlier leader, and keep leadership for ten minutes.
     Awaitility.await("n3 keeps leading")
         .atMost(RealCluster.PATIENCE)
         .during(Duration.ofSeconds(3))
@@ -57,8 +57,11 @@ final class ZonesIT {
     interim.await(
         RealCluster.PATIENCE,
         "hand over",
-        () -> interim.logText().contains("transferred to n3, which is in the preferred zone"));
-    assertEquals(preferred, cluster.awaitLeader());
+        () -> interim.logText().contains("to n3, because it is outside the preferred zone"));
+    // The line is logged when the transfer begins.
+    Awaitility.await("n3 leads again")
+        .atMost(RealCluster.PATIENCE)
+        .until(cluster::awaitLeader, preferred::equals);
     cluster.nodes().forEach(node -> assertEquals(200, node.get("/health/issuing").status()));
   }
 }
