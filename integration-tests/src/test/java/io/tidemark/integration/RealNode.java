@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import org.awaitility.Awaitility;
+import org.awaitility.core.ConditionTimeoutException;
 import org.jspecify.annotations.Nullable;
 
 /** One node: its process, when it runs, and its files. */
@@ -182,17 +183,32 @@ final class RealNode {
     await(atMost, "ready", this::isReady);
   }
 
-  /** Waits for a condition; fails at once if the process ends. */
+  /** Waits for a condition; fails at once if the process ends. A timeout quotes the readiness. */
   void await(Duration atMost, String what, BooleanSupplier condition) {
-    Awaitility.await(name + " " + what)
-        .atMost(atMost)
-        .pollInterval(POLL)
-        .pollDelay(Duration.ZERO)
-        .until(() -> !isAlive() || condition.getAsBoolean());
+    try {
+      Awaitility.await()
+          .atMost(atMost)
+          .pollInterval(POLL)
+          .pollDelay(Duration.ZERO)
+          .until(() -> !isAlive() || condition.getAsBoolean());
+    } catch (ConditionTimeoutException e) {
+      throw new AssertionError(
+          "%s was not %s within %d s; its readiness: %s"
+              .formatted(name, what, atMost.toSeconds(), readiness()),
+          e);
+    }
     if (!isAlive()) {
       throw new AssertionError(
           "%s ended with exit code %d before it was %s"
               .formatted(name, process().exitCode(), what));
+    }
+  }
+
+  private String readiness() {
+    try {
+      return tryCall("GET", "/health/readiness", Map.of(), null).body().strip();
+    } catch (IOException e) {
+      return e.toString();
     }
   }
 
