@@ -206,8 +206,11 @@ final class RestoreIT {
     Files.write(broken, bytes);
     Run status = snapshot("status", broken.toString());
     assertEquals(1, status.exitCode(), status::output);
-    assertEquals(1, status.output().lines().count(), status::output);
-    assertTrue(status.output().contains("is torn or was changed"), status::output);
+    // On a slow machine, lines of progress come first.
+    List<String> fromError =
+        status.output().lines().dropWhile(line -> !line.startsWith("tidemark ")).toList();
+    assertEquals(1, fromError.size(), status::output);
+    assertTrue(fromError.getFirst().contains("is torn or was changed"), status::output);
     Run restored = snapshot(restoring(broken, NEW.node(0)).toArray(new String[0]));
     assertEquals(1, restored.exitCode(), restored::output);
     assertFalse(Files.exists(NEW.node(0).dataDir()), "nothing was made");
