@@ -56,7 +56,7 @@
     <test-fixtures.phase>none</test-fixtures.phase>
     <!-- Building the AOT cache only pays off for the tiers that start many nodes. -->
     <aot.skip>true</aot.skip>
-    <!-- Whether two classes of integration tests run at a time. They spend much of it waiting. -->
+    <!-- Whether two classes of integration tests run at a time. On two cores, their nodes then miss deadlines. -->
     <it.concurrent>false</it.concurrent>
     <!-- Whether the integration tests run at full scale. -->
     <tidemark.it.full>false</tidemark.it.full>
@@ -896,7 +896,6 @@
       <id>slow</id>
       <properties>
         <aot.skip>false</aot.skip>
-        <it.concurrent>true</it.concurrent>
         <groups>slow</groups>
         <excludedGroups>release</excludedGroups>
       </properties>
