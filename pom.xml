@@ -56,7 +56,7 @@
     <test-fixtures.phase>none</test-fixtures.phase>
     <!-- Building the AOT cache only pays off for the tiers that start many nodes. -->
     <aot.skip>true</aot.skip>
-    <!-- Whether two classes of integration tests run at a time. On two cores, their nodes then miss deadlines. -->
+    <!-- Set it to run two classes of integration tests at a time. That needs more than two cores. -->
     <it.concurrent>false</it.concurrent>
     <!-- Whether the integration tests run at full scale. -->
     <tidemark.it.full>false</tidemark.it.full>
