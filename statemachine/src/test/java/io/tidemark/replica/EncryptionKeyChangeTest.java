@@ -27,8 +27,10 @@ import io.tidemark.replica.ratis.Proposal;
 import io.tidemark.replica.ratis.TestCluster;
 import io.tidemark.replica.snapshot.SnapshotBounds;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -226,7 +228,16 @@ final class EncryptionKeyChangeTest {
     return cluster.members().stream().filter(Member::isRunning).toList();
   }
 
-  private List<Path> filesWithMarker() throws IOException {
+  /** Searches again if a member deletes or renames a file meanwhile, so that none is missed. */
+  private List<Path> filesWithMarker() {
+    return await()
+        .pollDelay(Duration.ZERO)
+        .atMost(TestCluster.PATIENCE)
+        .ignoreException(NoSuchFileException.class)
+        .until(this::searchForMarker, _ -> true);
+  }
+
+  private List<Path> searchForMarker() throws IOException {
     List<Path> found = new ArrayList<>();
     try (Stream<Path> files = Files.walk(home)) {
       for (Path file : files.filter(Files::isRegularFile).toList()) {
@@ -234,6 +245,8 @@ final class EncryptionKeyChangeTest {
           found.add(file);
         }
       }
+    } catch (UncheckedIOException e) {
+      throw e.getCause();
     }
     return found;
   }
