@@ -247,7 +247,7 @@ public final class FeatureLevel {
   public static final int SUSPENDED_SETS = 12;
 
   /** The highest level that this version supports. */
-  public static final int LATEST = 12;
+  public static final int LATEST = 13;
 
   private FeatureLevel() {}
 }
