@@ -269,6 +269,8 @@ public final class HttpServer {
     return Map.ofEntries(
         entry("micronaut.server.host", host),
         entry("micronaut.server.port", boundPort),
+        // ForeignPages decides which web pages may call, on every address.
+        entry("micronaut.server.cors.localhost-pass-through", true),
         entry(tls + "enabled", encrypted),
         entry(tls + "port", boundPort),
         entry(tls + "key-name", ServedCertificate.NAME),

@@ -5,12 +5,17 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.tidemark.access.AccessMode;
+import io.tidemark.access.Grants;
+import io.tidemark.core.value.TenantId;
 import io.tidemark.http.RunningServer.Reply;
 import io.tidemark.http.edge.CorsPolicy;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.Locale;
 import java.util.Set;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -126,12 +131,13 @@ final class CrossOriginTest {
         "https://app.example.com.evil.example",
         "null"
       })
-  void anotherOriginGetsNoCorsHeaders(String origin) throws Exception {
-    assertTrue(preflight(server, "/generate", origin).startsWith("HTTP/1.1 405 "));
-    assertTrue(preflight(server, "/version", origin).startsWith("HTTP/1.1 405 "));
+  void anotherOriginIsRefused(String origin) throws Exception {
+    assertTrue(preflight(server, "/generate", origin).startsWith("HTTP/1.1 403 "));
+    assertTrue(preflight(server, "/version", origin).startsWith("HTTP/1.1 403 "));
     for (String line : new String[] {"POST /generate", "GET /version"}) {
       String response = call(server, line, "Origin: " + origin + "|");
-      assertTrue(response.startsWith("HTTP/1.1 200 "), response);
+      assertTrue(response.startsWith("HTTP/1.1 403 "), response);
+      assertTrue(response.contains(origin) && response.contains("cors_origins"), response);
       assertFalse(response.contains("Access-Control"), response);
     }
   }
@@ -142,6 +148,41 @@ final class CrossOriginTest {
     assertEquals(200, server.get("/version", "Origin", PAGE).status());
     assertEquals(200, server.get("/version", "Origin", "http://localhost:3000").status());
     assertEquals(403, server.get("/version", "Origin", "https://evil.example").status());
+  }
+
+  /** The connection caches its caller, and its last request. */
+  @ParameterizedTest
+  @CsvSource({"Accept: */*,403", "X-API-Key: wrong,401", "X-API-Key:,401"})
+  void aForeignPageGainsNothingFromEarlierRequestsOnItsConnection(String header, String status)
+      throws Exception {
+    String own = "POST /generate HTTP/1.1|Host: a|" + header + "||";
+    String foreign = own.replace("||", "|Origin: https://evil.example||");
+    String requests = own.repeat(3) + foreign.repeat(3) + own.replace("||", "|Connection: close||");
+    String responses =
+        server.rawUntilClosed(requests.replace("|", "\r\n").getBytes(StandardCharsets.US_ASCII));
+    assertEquals(
+        List.of("200", "200", "200", status, status, status, "200"),
+        Pattern.compile("HTTP/1.1 (\\d+)")
+            .matcher(responses)
+            .results()
+            .map(m -> m.group(1))
+            .toList());
+  }
+
+  @Test
+  void aForeignPageMayUseAValidKeyButNotARevokedOne() throws Exception {
+    try (RunningServer own = new RunningServer()) {
+      own.node.keys.create("shop", TenantId.DEFAULT, Grants.NONE);
+      own.node.keys.setMode(AccessMode.OFF);
+      String[] page = {"Origin", PAGE, "X-API-Key", "shop"};
+      assertEquals(200, own.post("/generate", "", page).status());
+      assertEquals(200, own.post("/v1/cluster/commit", "", page).status());
+
+      own.node.keys.revoke("shop");
+      assertProblem(own.post("/generate", "", page), 401, "credentials_invalid");
+      assertProblem(own.post("/v1/cluster/commit", "", page), 401, "credentials_invalid");
+      assertEquals(200, own.post("/generate", "", "X-API-Key", "shop").status());
+    }
   }
 
   @Test
@@ -164,7 +205,7 @@ final class CrossOriginTest {
     try (RunningServer closed = new RunningServer()) {
       for (String path : new String[] {"/generate", "/version"}) {
         String response = preflight(closed, path, PAGE);
-        assertTrue(response.startsWith("HTTP/1.1 405 "), response);
+        assertTrue(response.startsWith("HTTP/1.1 403 "), response);
         assertFalse(response.contains("Access-Control"), response);
       }
       String response = call(closed, "POST /generate", "Origin: " + PAGE + "|");

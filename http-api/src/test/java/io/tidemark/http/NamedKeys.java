@@ -61,6 +61,11 @@ public final class NamedKeys implements Admission {
     commit(Objects.requireNonNull(tenants.get(name)), new AccessCommand.RevokeKey(key(name).id()));
   }
 
+  /** Changes the mode of a cluster that has a key. */
+  void setMode(AccessMode mode) {
+    commit(TenantId.DEFAULT, new AccessCommand.SetAccessMode(mode));
+  }
+
   void reset() {
     tenants.clear();
     resets.incrementAndGet();
@@ -73,7 +78,7 @@ public final class NamedKeys implements Admission {
   private Credential resolve(Credential given) {
     String name = given.text();
     return name != null && tenants.containsKey(name)
-        ? new Credential(key(name).reveal(), given.from(), given.tenant())
+        ? new Credential(key(name).reveal(), given.from(), given.tenant(), given.mustBeValid())
         : given;
   }
 

@@ -187,7 +187,7 @@ final class RedisKeyCommandsTest {
         new Counters.Client(
             RequestContext.ofNode(),
             new Counters.Login(
-                new Credential(null, Credential.UNKNOWN_ADDRESS, null),
+                new Credential(null, Credential.UNKNOWN_ADDRESS),
                 counters,
                 new Requester(Requester.Work.CHANGE, () -> false)));
     var before = counters.get(client, name, Consistency.LINEARIZABLE).orThrow();

@@ -1,7 +1,6 @@
 package io.tidemark.http.edge;
 
-import io.tidemark.node.service.request.Credential;
-import java.net.InetAddress;
+import io.netty.handler.codec.http.HttpHeaders;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,15 +19,12 @@ public final class Credentials {
 
   private Credentials() {}
 
-  /**
-   * Returns the credential given by the two headers, either of which may be null. A bearer token
-   * takes precedence.
-   */
-  public static Credential of(
-      @Nullable String authorization, @Nullable String apiKey, InetAddress from) {
+  /** Returns the key or token that a request presents, or null. A bearer token takes precedence. */
+  public static @Nullable String text(HttpHeaders headers) {
+    String authorization = headers.get(AUTHORIZATION);
     String bearerToken = authorization == null ? null : bearerToken(authorization);
-    return new Credential(
-        bearerToken != null ? bearerToken : apiKey == null ? null : apiKey.strip(), from);
+    String apiKey = headers.get(API_KEY);
+    return bearerToken != null ? bearerToken : apiKey == null ? null : apiKey.strip();
   }
 
   private static @Nullable String bearerToken(String authorization) {

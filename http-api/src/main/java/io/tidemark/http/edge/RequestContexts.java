@@ -17,7 +17,6 @@ import io.tidemark.node.service.request.RequestContext;
 import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
 import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.net.SocketAddress;
 import java.util.Objects;
 import java.util.function.Supplier;
@@ -37,6 +36,7 @@ public final class RequestContexts {
 
   private final Supplier<@Nullable ForwardingKey> forwardingKey;
   private final TrustedProxies proxies;
+  private final CorsPolicy crossOrigin;
 
   /**
    * Creates an instance that identifies callers through {@code admission}, and accepts no forwarded
@@ -46,13 +46,15 @@ public final class RequestContexts {
     this.admission = admission;
     this.forwardingKey = () -> null;
     this.proxies = TrustedProxies.NONE;
+    this.crossOrigin = CorsPolicy.NONE;
   }
 
   @Inject
-  RequestContexts(NodeServices node, TrustedProxies proxies) {
+  RequestContexts(NodeServices node, TrustedProxies proxies, CorsPolicy crossOrigin) {
     this.admission = node.admission();
     this.forwardingKey = node::forwardingKey;
     this.proxies = proxies;
+    this.crossOrigin = crossOrigin;
   }
 
   /**
@@ -75,13 +77,16 @@ public final class RequestContexts {
 
   /** Returns the credential of a routed request, with the address of its client. */
   public Credential credential(Exchange exchange) {
-    InetSocketAddress from = exchange.request().getRemoteAddress();
-    return Credentials.of(
-        exchange.getHeaders().get(Credentials.AUTHORIZATION),
-        exchange.getHeaders().get(Credentials.API_KEY),
-        exchange.request() instanceof NettyHttpRequest<?> netty
-            ? clientAddress(netty.getNativeRequest(), from)
-            : Credential.UNKNOWN_ADDRESS);
+    if (!(exchange.request() instanceof NettyHttpRequest<?> netty)) {
+      return new Credential(null, Credential.UNKNOWN_ADDRESS);
+    }
+    HttpRequest head = netty.getNativeRequest();
+    return credential(head.headers(), clientAddress(head, netty.getRemoteAddress()));
+  }
+
+  private Credential credential(HttpHeaders headers, InetAddress client) {
+    Credential credential = new Credential(Credentials.text(headers), client);
+    return ForeignPages.sent(headers, crossOrigin) ? credential.required() : credential;
   }
 
   /** Returns the address that an issuer or a trusted proxy vouches for, or else the socket's. */
@@ -112,6 +117,7 @@ public final class RequestContexts {
     private @Nullable Problem refusal;
     private @Nullable String authorization;
     private @Nullable String apiKey;
+    private boolean fromForeignPage;
     private long generation = NEVER;
     private RequestContext last = ANYONE;
 
@@ -122,6 +128,7 @@ public final class RequestContexts {
       HttpHeaders headers = head.headers();
       String presented = headers.get(HttpHeaderNames.AUTHORIZATION);
       String presentedKey = headers.get(API_KEY);
+      boolean foreign = ForeignPages.sent(headers, crossOrigin);
       long now = admission.generation();
       InetAddress client;
       try {
@@ -132,15 +139,17 @@ public final class RequestContexts {
         return UNVERIFIED;
       }
       if (generation != now
+          || foreign != fromForeignPage
           || !client.equals(address)
           || !Objects.equals(presented, authorization)
           || !Objects.equals(presentedKey, apiKey)) {
-        Credential credential = Credentials.of(presented, presentedKey, client);
+        Credential credential = credential(headers, client);
         address = client;
         Caller caller = admission.authenticateCached(credential);
         last = new RequestContext(caller == null ? Caller.pending(credential) : caller, "");
         authorization = presented;
         apiKey = presentedKey;
+        fromForeignPage = foreign;
         generation = caller == null ? NEVER : now;
       }
       return last;

@@ -17,6 +17,7 @@ import io.tidemark.http.capacity.WaitingRequests.Kind;
 import io.tidemark.http.capacity.WaitingRequests.Place;
 import io.tidemark.http.edge.CorsPolicy;
 import io.tidemark.http.edge.Credentials;
+import io.tidemark.http.edge.ForeignPages;
 import io.tidemark.http.edge.ForwardedClient;
 import io.tidemark.http.edge.LeaderHeader;
 import io.tidemark.http.edge.LongPolls;
@@ -122,10 +123,9 @@ public final class Forwarder {
     if (!headers.contains(HttpHeaderNames.HOST)) {
       headers.set(HttpHeaderNames.HOST, target.name().value());
     }
-    // From the client's Host and any other Origin, the voter recognizes web pages that call
-    // localhost.
-    if (crossOrigin.allows(headers.get(HttpHeaderNames.ORIGIN, ""))) {
-      headers.remove(HttpHeaderNames.ORIGIN);
+    // The voter may list other origins. It learns only of a page whose credential must be valid.
+    if (!ForeignPages.sent(headers, crossOrigin)) {
+      ForeignPages.removeOrigin(headers);
     }
     ForwardedClient.sign(request, address(client, head), target.key());
     return request;
@@ -137,24 +137,13 @@ public final class Forwarder {
 
   /** An invented credential gains nothing, because the voter refuses it at once. */
   private Object caller(Channel client, HttpRequest head) {
-    HttpHeaders headers = head.headers();
-    InetAddress address = address(client, head);
-    String credential =
-        Credentials.of(
-                headers.get(HttpHeaderNames.AUTHORIZATION),
-                headers.get(Credentials.API_KEY),
-                address)
-            .text();
-    return credential != null ? credential : address;
+    String credential = Credentials.text(head.headers());
+    return credential != null ? credential : address(client, head);
   }
 
   /** Takes what a request needs until its response ends, or returns null if a limit is reached. */
   private @Nullable Place tryEnter(Channel client, HttpRequest head, boolean polls, int bytes) {
-    Credential credential =
-        Credentials.of(
-            head.headers().get(HttpHeaderNames.AUTHORIZATION),
-            head.headers().get(Credentials.API_KEY),
-            address(client, head));
+    Credential credential = new Credential(Credentials.text(head.headers()), address(client, head));
     Caller known = admission.authenticateCached(credential);
     Caller caller = known == null ? Caller.pending(credential) : known;
     ClientConnection.identify(client, caller);

@@ -7,6 +7,7 @@ import io.netty.handler.codec.http.HttpMethod;
 import io.netty.handler.codec.http.HttpRequest;
 import io.tidemark.http.edge.AccessLog;
 import io.tidemark.http.edge.CorsPolicy;
+import io.tidemark.http.edge.ForeignPages;
 import io.tidemark.http.edge.RequestContexts;
 import io.tidemark.http.edge.RequestIds;
 import io.tidemark.node.service.request.Problem;
@@ -37,12 +38,15 @@ final class RequestEnvelopes {
   }
 
   /**
-   * Returns whether a request is for {@code /generate} or is a CORS preflight for any route.
-   * Undecodable requests always go to Micronaut.
+   * Returns whether a request is for {@code /generate}, or is answered here for any route: a CORS
+   * preflight, or a foreign page's request without a credential. Undecodable requests always go to
+   * Micronaut.
    */
   boolean handles(HttpRequest head) {
     return head.decoderResult().isSuccess()
-        && (Route.matches(head.uri()) || !preflight(head).isEmpty());
+        && (Route.matches(head.uri())
+            || !preflight(head).isEmpty()
+            || ForeignPages.isRefused(head.headers(), crossOrigin));
   }
 
   RequestEnvelope of(Channel channel, HttpRequest head) {
@@ -71,7 +75,11 @@ final class RequestEnvelopes {
 
   /** Returns the response if the headers of the latest request determine it, or else null. */
   @Nullable HttpReply earlyResponse(RequestEnvelope latest) {
-    Problem refusal = contexts.refusal();
+    HttpHeaders headers = latest.head().headers();
+    Problem refusal =
+        ForeignPages.isRefused(headers, crossOrigin)
+            ? ForeignPages.refusal(headers)
+            : contexts.refusal();
     return refusal != null ? HttpReply.problem(latest, refusal) : latest.earlyResponse();
   }
 

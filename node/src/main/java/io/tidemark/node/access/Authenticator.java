@@ -152,7 +152,7 @@ final class Authenticator {
             && known.invalidUntilNanos() - nanos.getAsLong() <= 0)) {
       known = lookUp(text, false);
     }
-    return known == null ? null : at(credential.from(), known, now);
+    return known == null ? null : callerOf(credential, known, now);
   }
 
   /**
@@ -161,7 +161,7 @@ final class Authenticator {
    */
   @Nullable Caller authenticateAfterRead(Credential credential) {
     Cached known = lookUp(credential.text() == null ? "" : credential.text(), true);
-    return known == null ? null : at(credential.from(), known, settings);
+    return known == null ? null : callerOf(credential, known, settings);
   }
 
   /**
@@ -320,6 +320,11 @@ final class Authenticator {
 
   private static boolean isOpen(Settings now) {
     return now.mode() != AccessMode.ENFORCE;
+  }
+
+  private static Caller callerOf(Credential credential, Cached known, Settings now) {
+    Caller caller = at(credential.from(), known, now);
+    return credential.mustBeValid() && caller.isAnonymous() ? caller.enforced() : caller;
   }
 
   private static Caller at(InetAddress address, Cached known, Settings now) {

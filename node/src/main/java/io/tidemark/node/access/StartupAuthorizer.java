@@ -30,13 +30,13 @@ public final class StartupAuthorizer implements Admission {
   @Override
   public @Nullable Caller authenticateCached(Credential credential) {
     Authorizer open = authorizer.get();
-    return open == null ? waiting(credential.from()) : open.authenticateCached(credential);
+    return open == null ? waiting(credential) : open.authenticateCached(credential);
   }
 
   @Override
   public Result<Caller> authenticate(Credential credential) {
     Authorizer open = authorizer.get();
-    return open == null ? Result.of(waiting(credential.from())) : open.authenticate(credential);
+    return open == null ? Result.of(waiting(credential)) : open.authenticate(credential);
   }
 
   @Override
@@ -81,8 +81,10 @@ public final class StartupAuthorizer implements Admission {
     return open == null ? -1 : open.generation();
   }
 
-  private static Caller waiting(InetAddress from) {
-    return Caller.unknown(Credential.isLocal(from), "", from.getHostAddress());
+  private static Caller waiting(Credential credential) {
+    InetAddress from = credential.from();
+    return Caller.unknown(
+        Credential.isLocal(from) && !credential.mustBeValid(), "", from.getHostAddress());
   }
 
   private static Problem starting() {

@@ -107,6 +107,11 @@ public record Caller(
         pending == null ? null : pending.in(other));
   }
 
+  /** Returns a copy that may do only what its grants allow, as if access were enforced. */
+  public Caller enforced() {
+    return new Caller(principal, tenant, grants, false, fault, from, quota, pending);
+  }
+
   /** Returns a copy with another quota. */
   public Caller with(IdQuota other) {
     return new Caller(principal, tenant, grants, open, fault, from, other, pending);

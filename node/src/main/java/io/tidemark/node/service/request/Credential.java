@@ -10,8 +10,10 @@ import org.jspecify.annotations.Nullable;
  * @param text an API key or a token; null if none was presented
  * @param from the client address
  * @param tenant the tenant that the request names; null for the caller's own
+ * @param mustBeValid whether an invalid text is refused even while access is not enforced
  */
-public record Credential(@Nullable String text, InetAddress from, @Nullable TenantId tenant) {
+public record Credential(
+    @Nullable String text, InetAddress from, @Nullable TenantId tenant, boolean mustBeValid) {
 
   /** Stands for a client that a trusted proxy did not name. It is in none of a key's networks. */
   public static final InetAddress UNKNOWN_ADDRESS = InetAddress.ofLiteral("0.0.0.0");
@@ -21,7 +23,7 @@ public record Credential(@Nullable String text, InetAddress from, @Nullable Tena
 
   /** Creates a credential for a request that names no tenant. */
   public Credential(@Nullable String text, InetAddress from) {
-    this(text, from, null);
+    this(text, from, null, false);
   }
 
   /** Returns whether a credential looks like a JWT. */
@@ -39,7 +41,12 @@ public record Credential(@Nullable String text, InetAddress from, @Nullable Tena
 
   /** Returns a copy that names a tenant. */
   Credential in(TenantId other) {
-    return new Credential(text, from, other);
+    return new Credential(text, from, other, mustBeValid);
+  }
+
+  /** Returns a copy that must be valid in every access mode. */
+  public Credential required() {
+    return new Credential(text, from, tenant, true);
   }
 
   /** Omits the secret. */
