@@ -206,11 +206,12 @@ public final class Node implements NodeServices {
     checks.start(drainThread, started, watch, () -> notReadyReason().isEmpty());
     try {
       started.requireOnlyCluster();
-    } catch (StartRefusedException e) {
+      begun.start(number -> registered(started, number));
+      begun.requireEffectiveRootKeyFile();
+    } catch (StartRefusedException | InterruptedException e) {
       var _ = drain();
       throw e;
     }
-    begun.start(number -> registered(started, number));
   }
 
   /** Shuts down a node that has no client ports to close. */

@@ -2,18 +2,21 @@ package io.tidemark.node;
 
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
+import io.tidemark.core.fault.Fault;
 import io.tidemark.core.fault.FaultHandler;
 import io.tidemark.core.namespace.NamespaceRecord;
 import io.tidemark.core.state.View;
 import io.tidemark.core.value.IncarnationNumber;
 import io.tidemark.core.value.NamespaceKey;
 import io.tidemark.core.value.NodeName;
+import io.tidemark.node.access.AccessBootstrap;
 import io.tidemark.node.access.Authorizer;
 import io.tidemark.node.cluster.member.LocalMember;
 import io.tidemark.node.cluster.process.DiskWatch;
 import io.tidemark.node.cluster.process.HeldTimeWatch;
 import io.tidemark.node.cluster.process.OwnIncarnation;
 import io.tidemark.node.config.NodeConfig;
+import io.tidemark.node.config.identity.StartRefusedException;
 import io.tidemark.node.issue.IdGenerators;
 import io.tidemark.node.issue.IssuingRules;
 import io.tidemark.node.log.ReplicatedLog;
@@ -32,6 +35,7 @@ import io.tidemark.node.service.request.Problem;
 import io.tidemark.node.service.request.Result;
 import io.tidemark.node.support.schedule.Recurring;
 import io.tidemark.node.tenant.TenantPurger;
+import java.io.IOException;
 import java.time.InstantSource;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ScheduledExecutorService;
@@ -113,6 +117,11 @@ public final class Serving implements IdIssuing {
     return parts.accessBootstrap.isDone();
   }
 
+  /** See {@link AccessBootstrap#requireEffectiveFile}. */
+  void requireEffectiveRootKeyFile() throws StartRefusedException, InterruptedException {
+    parts.accessBootstrap.requireEffectiveFile();
+  }
+
   Authorizer authorizer() {
     return parts.access.authorizer();
   }
@@ -165,7 +174,7 @@ public final class Serving implements IdIssuing {
     if (!parts.issuance.isOpen()) {
       String unregistered = parts.registration.notReadyReason();
       return unregistered.isEmpty() && !parts.accessBootstrap.isDone()
-          ? "the root key is installed once all founding nodes have registered"
+          ? parts.accessBootstrap.waitsFor()
           : unregistered.isEmpty() ? "catching up with the log" : unregistered;
     }
     if (!parts.issuance.isStampable() && parts.issuance.leaderTracker().isLost()) {
@@ -227,7 +236,19 @@ public final class Serving implements IdIssuing {
     return parts.issuance;
   }
 
+  /** A restore closes the cluster once. A restart must not undo a later change of the mode. */
+  private void forgetRestoredRootKey() {
+    if (member.rootKey() != null && member.read(AccessBootstrap::isRestored)) {
+      try {
+        member.forgetRootKey();
+      } catch (IOException e) {
+        faults.halt(new Fault(Fault.Cause.LOG_FAILED, "the identity file can't be written", e));
+      }
+    }
+  }
+
   private void open(IncarnationNumber number) {
+    forgetRestoredRootKey();
     IdGenerators opened =
         parts.issuance.createGenerators(
             member.read(View::cluster), this::liveNamespace, parts.shares, parts.disk);

@@ -156,7 +156,9 @@ final class ServingComponents {
             member.processNonce(),
             ClusterSecret.of(generateSecret(random)),
             automatic ? held.whileIssuersAreOutdated() : held);
-    this.accessBootstrap = new AccessBootstrap(rootKey, proposer, state, scheduler);
+    this.accessBootstrap =
+        new AccessBootstrap(
+            name, rootKey, config.start().existingRootKeyFile(), proposer, state, scheduler);
     this.clockReports = new ClockReports(proposer, wall, limits);
     this.printing =
         new SequencePrinting(

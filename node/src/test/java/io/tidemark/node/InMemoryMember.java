@@ -136,6 +136,9 @@ public final class InMemoryMember implements LocalMember {
   }
 
   @Override
+  public void forgetRootKey() {}
+
+  @Override
   public Peers peers() {
     return peers;
   }

@@ -9,6 +9,7 @@ import io.tidemark.node.config.identity.StartRefusedException;
 import io.tidemark.node.recovery.archive.restore.ReplayReport;
 import io.tidemark.node.recovery.archive.restore.RestoreRefusedException;
 import io.tidemark.node.recovery.restore.ExactRestorePlan;
+import io.tidemark.node.recovery.restore.RestoredAccess;
 import io.tidemark.node.recovery.restore.RestoredDirectory;
 import io.tidemark.snapshot.SnapshotContent;
 import io.tidemark.snapshot.SnapshotFile;
@@ -28,7 +29,7 @@ import java.util.stream.Collectors;
  * A data directory that was restored straight from the archive. Only an exact restore can do that:
  * it has no options that the nodes must agree on, so each replays to the same state.
  */
-record RestoredNode(NodeConfig config, SnapshotSummary state) {
+record RestoredNode(NodeConfig config, SnapshotSummary state, RestoredAccess access) {
 
   static void requireUsable(Path dataDir) throws IOException, StartRefusedException {
     RestoredDirectory.requireUnused(dataDir);
@@ -68,7 +69,9 @@ record RestoredNode(NodeConfig config, SnapshotSummary state) {
     ExactRestorePlan plan = new ExactRestorePlan(backup, config.peers());
     MasterKey master = session.keys().all().stream().findFirst().orElse(null);
     return new RestoredNode(
-        config, RestoredDirectory.write(source, plan, config.dataDir(), config.name(), master));
+        config,
+        RestoredDirectory.write(source, plan, config.dataDir(), config.name(), master),
+        RestoredAccess.of(backup, config));
   }
 
   void addTo(ObjectNode json) {
@@ -77,6 +80,7 @@ record RestoredNode(NodeConfig config, SnapshotSummary state) {
     json.put("cluster_id", state.clusterId());
     json.put("epoch", state.epoch());
     json.put("sha256", state.checksum());
+    json.put("access", access.mode().word());
   }
 
   void addTo(List<String> lines) {
@@ -87,6 +91,7 @@ record RestoredNode(NodeConfig config, SnapshotSummary state) {
             + config.peers().keySet().stream()
                 .map(NodeName::value)
                 .collect(Collectors.joining(", ")));
+    lines.add("ACCESS      " + access.describe());
     lines.add("");
   }
 }

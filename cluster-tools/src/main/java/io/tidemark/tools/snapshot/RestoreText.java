@@ -5,6 +5,7 @@ import io.tidemark.core.archive.ArchiveRecord;
 import io.tidemark.core.value.NodeName;
 import io.tidemark.http.json.ApiJson;
 import io.tidemark.node.config.NodeConfig;
+import io.tidemark.node.recovery.restore.RestoredAccess;
 import io.tidemark.snapshot.SnapshotContent;
 import io.tidemark.snapshot.SnapshotSummary;
 import java.util.ArrayList;
@@ -35,6 +36,7 @@ record RestoreText(
     json.put("epoch", state.epoch());
     json.put("sha256", state.checksum());
     json.put("exact", backup.isExact());
+    json.put("access", RestoredAccess.of(backup, config).mode().word());
     if (backup.fence() > 0) {
       json.put("archive_fence", backup.fence());
     }
@@ -61,6 +63,7 @@ record RestoreText(
     } else {
       bounds.addFields(lines);
     }
+    lines.add("ACCESS             " + RestoredAccess.of(backup, config).describe());
     lines.add("STATE SHA-256      %s, the same on every node".formatted(state.checksum()));
     if (bounds != null) {
       bounds.addAdvice(lines);

@@ -183,6 +183,20 @@ final class SnapshotRestoreCommandTest {
   }
 
   @Test
+  void aRestoreSaysThatAnOpenBackupStaysOpen() {
+    CommandRun run = restore(backup(false));
+    assertTrue(run.out().contains("\"access\":\"off\""), run::toString);
+  }
+
+  @Test
+  void aRestoreSaysThatTheRootKeyFileClosesAnOpenBackup() throws IOException {
+    Path key = Files.writeString(home.resolve("root.key"), OLD_KEY.reveal());
+    Path config = Files.writeString(home.resolve("node.yaml"), "root_key_file: " + key);
+    CommandRun run = restore(backup(false), "--config", config.toString());
+    assertTrue(run.out().contains("\"access\":\"enforce\""), run::toString);
+  }
+
+  @Test
   void theFilesOfOthersStayAsTheyAre() throws IOException {
     Path data = home.resolve("n1");
     Path cache = Files.createDirectories(data.resolve(".aws/cli/cache"));

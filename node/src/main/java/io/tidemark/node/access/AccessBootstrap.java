@@ -1,45 +1,67 @@
 package io.tidemark.node.access;
 
+import io.tidemark.access.AccessMode;
 import io.tidemark.core.access.AccessCommand;
 import io.tidemark.core.access.AccessRecord;
 import io.tidemark.core.access.RootKey;
 import io.tidemark.core.state.OneRow;
 import io.tidemark.core.state.View;
 import io.tidemark.core.value.FeatureLevel;
+import io.tidemark.core.value.NodeName;
+import io.tidemark.node.config.identity.StartRefusedException;
 import io.tidemark.node.log.Proposer;
 import io.tidemark.node.log.StateReader;
+import io.tidemark.node.service.request.Caller;
 import io.tidemark.node.service.request.RequestContext;
+import java.nio.file.Path;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Installs the root key that the founding members of a new cluster agreed on. Each member proposes
- * it after every start, until its applied state contains an access record; the first proposal wins.
- * Until then the node must not serve requests.
+ * Keeps a node that has a root key file from serving an open cluster by accident. The node must not
+ * serve requests until this {@linkplain #isDone is done}.
+ *
+ * <ol>
+ *   <li>A founder proposes the key that the founders agreed on, until its applied state contains an
+ *       access record. The first proposal wins.
+ *   <li>A restored node proposes its key until access is enforced, because the backup may be from
+ *       before that was turned on.
+ *   <li>Any other node stops if it has caught up and the cluster never had a root key. Installing
+ *       the key would lock out the cluster's clients.
+ * </ol>
  */
 public final class AccessBootstrap {
 
   private static final long RETRY_MILLIS = 100;
 
+  private final NodeName self;
   private final @Nullable RootKey root;
+  private final @Nullable Path file;
   private final Proposer proposer;
   private final StateReader state;
   private final ScheduledExecutorService scheduler;
-  private final CompletableFuture<Void> founded = new CompletableFuture<>();
+  private final CompletableFuture<Void> done = new CompletableFuture<>();
+  private final CountDownLatch caughtUp = new CountDownLatch(1);
 
   /**
    * Creates the bootstrap; {@link #start} runs it.
    *
-   * @param root the initial root key; null if there is nothing to wait for
+   * @param root the key that this node must install; null if there is none
+   * @param file the root key file, if it exists
    */
   public AccessBootstrap(
+      NodeName self,
       @Nullable RootKey root,
+      @Nullable Path file,
       Proposer proposer,
       StateReader state,
       ScheduledExecutorService scheduler) {
+    this.self = self;
     this.root = root;
+    this.file = file;
     this.proposer = proposer;
     this.state = state;
     this.scheduler = scheduler;
@@ -47,36 +69,88 @@ public final class AccessBootstrap {
 
   /** Returns whether this node has the initial access state, or needs none. */
   public boolean isDone() {
-    return root == null || founded.isDone() || state.read(AccessBootstrap::hasAccessRecord);
+    return (root == null && file == null) || done.isDone() || state.read(this::isInitialized);
   }
 
-  /** Returns a future that completes once {@link #isDone}. The process must be registered. */
+  /** Returns what the node waits for until {@link #isDone}. */
+  public String waitsFor() {
+    if (root == null) {
+      return "catching up with the log";
+    }
+    return state.read(AccessBootstrap::levelNeeded) == FeatureLevel.ACCESS
+        ? "the root key is installed once all founding nodes have registered"
+        : "the root key is installed once all restored nodes have registered; start any that has"
+            + " 'upgrade: manual' with --upgrade automatic";
+  }
+
+  /**
+   * Returns a future that completes once {@link #isDone}. The process must be registered, and have
+   * caught up.
+   */
   public CompletableFuture<Void> start() {
+    caughtUp.countDown();
     attempt();
-    return founded;
+    return done;
+  }
+
+  /**
+   * Refuses a root key file that has no effect. Waits for {@link #start} if the applied state can't
+   * tell yet.
+   */
+  public void requireEffectiveFile() throws StartRefusedException, InterruptedException {
+    if (root != null || isDone()) {
+      return;
+    }
+    caughtUp.await();
+    if (!isDone()) {
+      throw new StartRefusedException(
+          StartRefusedException.Kind.CONFLICT,
+          "root_key_file %s exists, but the cluster never had a root key, so it serves everybody; that file closes only a new or restored cluster. Start the node without root_key_file. Then, to require keys, run 'tidemark access enable' on its machine"
+              .formatted(file));
+    }
   }
 
   private void attempt() {
-    if (root == null || isDone()) {
-      founded.complete(null);
-      return;
+    if (isDone()) {
+      done.complete(null);
+    } else if (root != null) {
+      install(root);
     }
-    boolean known = state.read(view -> view.cluster().featureLevel() >= FeatureLevel.ACCESS);
-    if (!known) { // Wait until every founding member is registered; each rejected proposal would
-      // add a log entry.
+  }
+
+  private void install(RootKey key) {
+    // The level rises once every member is registered. Each earlier proposal would add a log entry.
+    if (state.read(view -> view.cluster().featureLevel() < levelNeeded(view))) {
       retry();
       return;
     }
+    RequestContext context =
+        state.read(AccessBootstrap::isRestored)
+            ? new RequestContext(Caller.ofDisk(self.value()), "")
+            : RequestContext.ofNode();
     var _ =
         proposer
-            .propose(
-                new AccessCommand.BootstrapAccess(root.id(), root.secret()),
-                RequestContext.ofNode())
+            .propose(new AccessCommand.BootstrapAccess(key.id(), key.secret()), context)
             .thenAccept(proposal -> retry());
   }
 
   private void retry() {
     var _ = scheduler.schedule(this::attempt, RETRY_MILLIS, TimeUnit.MILLISECONDS);
+  }
+
+  private boolean isInitialized(View view) {
+    return (root != null && isRestored(view))
+        ? AccessRecord.of(view).mode() == AccessMode.ENFORCE
+        : hasAccessRecord(view);
+  }
+
+  private static int levelNeeded(View view) {
+    return hasAccessRecord(view) ? FeatureLevel.ENFORCED_RESTORES : FeatureLevel.ACCESS;
+  }
+
+  /** Returns whether the state comes from a backup. */
+  public static boolean isRestored(View view) {
+    return view.cluster().epoch() > 1;
   }
 
   private static boolean hasAccessRecord(View view) {

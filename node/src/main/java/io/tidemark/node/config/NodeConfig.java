@@ -3,6 +3,7 @@ package io.tidemark.node.config;
 import io.tidemark.core.value.LogPosition;
 import io.tidemark.core.value.NodeName;
 import io.tidemark.node.support.objectstore.ArchiveLocation;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collections;
 import java.util.Optional;
@@ -50,8 +51,8 @@ public record NodeConfig(
    *     for the peers' cluster; {@link #JOIN_AUTO}; null to form a new one. Has no effect once the
    *     directory belongs to a cluster
    * @param discovery what else keeps an empty node from forming a cluster
-   * @param rootKeyFile the file with a new cluster's root key; null for no authentication. Read
-   *     only when a cluster is formed
+   * @param rootKeyFile the file with the root key of a new or restored cluster; null for no
+   *     authentication. Read only when such a cluster is formed
    * @param skipEntry a log entry to skip because it fails on every member
    * @param move whether addresses in {@code peers} are meant to differ from the recorded ones
    */
@@ -64,6 +65,11 @@ public record NodeConfig(
 
     public static final StartOptions DEFAULT =
         new StartOptions(null, Discovery.FOUNDER, null, Optional.empty(), Move.NONE);
+
+    /** Returns the root key file, unless there is none or it was deleted after use. */
+    public @Nullable Path existingRootKeyFile() {
+      return rootKeyFile == null || Files.notExists(rootKeyFile) ? null : rootKeyFile;
+    }
   }
 
   /** Joins the cluster that the peers belong to. */

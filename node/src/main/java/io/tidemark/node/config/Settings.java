@@ -113,9 +113,8 @@ public final class Settings {
           .whenUnset("none: access is open")
           .example("--root-key-file root.key")
           .help(
-              "Form a new cluster with this root key and with access control enforced. Use"
-                  + " the same file on all nodes; 'tidemark access draw' generates it. Ignored once"
-                  + " the data directory has data.")
+              "Enforce access control in a new or restored cluster, with this root key. Use the"
+                  + " same file on all nodes; 'tidemark access draw' generates it.")
           .reportedAs(config -> config.start().rootKeyFile());
 
   static final Setting<Path> ENCRYPTION_KEY_FILE =

@@ -2,18 +2,23 @@ package io.tidemark.node.access;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.tidemark.access.AccessMode;
 import io.tidemark.access.ApiKeyText;
+import io.tidemark.access.Principal;
 import io.tidemark.core.access.AccessCommand;
 import io.tidemark.core.access.AccessRecord;
 import io.tidemark.core.access.RootKey;
+import io.tidemark.core.restore.Restoration;
 import io.tidemark.core.value.ClusterSecret;
 import io.tidemark.core.value.NodeName;
+import io.tidemark.core.value.TenantId;
 import io.tidemark.node.cluster.process.LevelAnnouncement;
 import io.tidemark.node.cluster.process.Registration;
 import io.tidemark.node.config.NodeLimits;
+import io.tidemark.node.config.identity.StartRefusedException;
 import io.tidemark.node.log.BatchTimer;
 import io.tidemark.node.log.FakeLog;
 import io.tidemark.node.log.FakeLog.Fate;
@@ -22,9 +27,12 @@ import io.tidemark.node.log.RecordedFaults;
 import io.tidemark.node.log.StateReader;
 import io.tidemark.node.log.TestingClock;
 import io.tidemark.node.log.TestingTicker;
+import io.tidemark.node.service.request.RequestContext;
 import io.tidemark.node.support.schedule.TestingScheduler;
+import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.List;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -32,6 +40,7 @@ import org.junit.jupiter.api.Test;
 final class AccessBootstrapTest {
 
   private static final long PASSED_MILLIS = 10_000;
+  private static final Path FILE = Path.of("root.key");
 
   private final TestingScheduler scheduler = new TestingScheduler();
   private final ApiKeyText key = ApiKeyGenerator.forNewCluster(new SecureRandom());
@@ -41,6 +50,11 @@ final class AccessBootstrapTest {
   private record Founder(FakeLog log, Proposer proposer, AccessBootstrap bootstrap) {}
 
   private Founder founder(FakeLog log, String name, @Nullable RootKey configured) {
+    return node(log, name, configured, null);
+  }
+
+  private Founder node(
+      FakeLog log, String name, @Nullable RootKey configured, @Nullable Path file) {
     Proposer proposer =
         new Proposer(
             log,
@@ -52,7 +66,9 @@ final class AccessBootstrapTest {
             1,
             BatchTimer.IMMEDIATE);
     return new Founder(
-        log, proposer, new AccessBootstrap(configured, proposer, state(log), scheduler));
+        log,
+        proposer,
+        new AccessBootstrap(new NodeName(name), configured, file, proposer, state(log), scheduler));
   }
 
   private static StateReader state(FakeLog log) {
@@ -114,6 +130,91 @@ final class AccessBootstrapTest {
     assertTrue(founder.bootstrap().isDone());
     founder.bootstrap().start().join();
     assertEquals(List.of(), log.submitted());
+  }
+
+  @Test
+  void aRootKeyFileStopsANodeOfAClusterThatNeverHadARootKey() {
+    FakeLog log = new FakeLog(new TestingTicker(), "n1");
+    Founder node = node(log, "n1", null, FILE);
+    register(node, "process-1");
+    CompletableFuture<Void> opened = node.bootstrap().start();
+    scheduler.passMillis(PASSED_MILLIS);
+
+    var refusal = assertThrows(StartRefusedException.class, node.bootstrap()::requireEffectiveFile);
+    assertTrue(refusal.getMessage().contains("root_key_file root.key"), refusal::getMessage);
+    assertFalse(opened.isDone());
+    assertFalse(node.bootstrap().isDone());
+    assertEquals(AccessRecord.OPEN, state(log).read(AccessRecord::of));
+  }
+
+  @Test
+  void aNodeThatIsBehindServesOnceItHasTheRootKeyEvenIfAccessWasTurnedOff() throws Exception {
+    FakeLog log = new FakeLog(new TestingTicker(), "n1");
+    Founder behind = node(log.sharing(), "n2", null, FILE);
+    assertFalse(behind.bootstrap().isDone());
+
+    formAndTurnAccessOff(log);
+    assertTrue(behind.bootstrap().start().isDone());
+    behind.bootstrap().requireEffectiveFile();
+    assertEquals(AccessMode.OFF, state(log).read(AccessRecord::of).mode());
+  }
+
+  @Test
+  void aRestartedFounderLeavesAccessOff() {
+    FakeLog log = new FakeLog(new TestingTicker(), "n1");
+    formAndTurnAccessOff(log);
+    assertTrue(node(log, "n1", root, FILE).bootstrap().start().isDone());
+    assertEquals(AccessMode.OFF, state(log).read(AccessRecord::of).mode());
+  }
+
+  @Test
+  void aRestoredNodeClosesABackupThatNeverHadKeys() {
+    FakeLog old = new FakeLog(new TestingTicker(), "n1");
+    register(founder(old, "n1", null), "process-0");
+    assertEquals(List.of(key.id()), restoreWithFile(old, null).roots());
+  }
+
+  @Test
+  void aRestoredNodeClosesABackupWithAccessOffAndKeepsTheKeyThatTheRestorePrinted() {
+    FakeLog old = new FakeLog(new TestingTicker(), "n1");
+    formAndTurnAccessOff(old);
+    ApiKeyText printed = ApiKeyGenerator.forNewCluster(new SecureRandom());
+    AccessRecord access = restoreWithFile(old, new RootKey(printed.id(), printed.hash()));
+    assertEquals(List.of(printed.id(), key.id()), access.roots());
+  }
+
+  private void formAndTurnAccessOff(FakeLog log) {
+    Founder founder = founder(log, "n1", root);
+    register(founder, "process-0");
+    var _ = founder.bootstrap().start();
+    scheduler.passMillis(PASSED_MILLIS);
+    RequestContext byRoot = new RequestContext(TenantId.DEFAULT, Principal.of(key.id()).text(), "");
+    founder.proposer().propose(new AccessCommand.SetAccessMode(AccessMode.OFF), byRoot).join();
+  }
+
+  /** Checks that the restored node serves only once access is enforced. */
+  private AccessRecord restoreWithFile(FakeLog old, @Nullable RootKey printed) {
+    long now = state(old).read(view -> view.cluster().replicatedTimeMillis());
+    Restoration restoration =
+        new Restoration(
+            new UUID(0, 2).toString(),
+            1,
+            1,
+            new Restoration.Cutoff(now, 0),
+            printed,
+            Restoration.NamespaceBounds.NONE);
+    old.store().writeOnly(restoration::applyTo);
+    FakeLog log = FakeLog.alone(old.store(), new TestingTicker());
+    Founder node = node(log, "n1", root, FILE);
+    register(node, "process-1");
+    assertFalse(node.bootstrap().isDone());
+
+    CompletableFuture<Void> opened = node.bootstrap().start();
+    scheduler.passMillis(PASSED_MILLIS);
+    assertTrue(opened.isDone());
+    AccessRecord access = state(log).read(AccessRecord::of);
+    assertEquals(AccessMode.ENFORCE, access.mode());
+    return access;
   }
 
   @Test

@@ -74,7 +74,7 @@ public sealed interface AccessCommand extends Command
    */
   record ResetRootKey(AccessKeyId id, SecretHash secret) implements AccessCommand {}
 
-  /** Enables access enforcement in a new cluster, with this root key. */
+  /** Enables access enforcement in a new or restored cluster, with this root key. */
   record BootstrapAccess(AccessKeyId id, SecretHash secret) implements AccessCommand {}
 
   /**

@@ -17,6 +17,7 @@ import io.tidemark.core.command.RejectionReason;
 import io.tidemark.core.fault.BrokenInvariantException;
 import io.tidemark.core.state.OneRow;
 import io.tidemark.core.state.Transition;
+import io.tidemark.core.value.FeatureLevel;
 import io.tidemark.core.value.TenantId;
 import org.jspecify.annotations.Nullable;
 
@@ -163,7 +164,7 @@ public final class AccessRules {
     if (stored != null && stored.lastChange().isRetriedBy(envelope)) {
       return new AccessOutcome.ApiKeyStored(stored);
     }
-    if (!new Principal(envelope.principal()).isDiskOf(envelope.proposer().value())) {
+    if (!isByDisk(envelope)) {
       return Rejected.of(
           RejectionReason.NOT_ALLOWED, "a new root key needs proof of access to a node's disk");
     }
@@ -173,19 +174,35 @@ public final class AccessRules {
     return store(transition, rootKey(transition, envelope, command.id(), command.secret()));
   }
 
-  /** Enables enforcement in a new cluster. Does nothing if access was ever configured. */
+  /**
+   * Enables enforcement in a new or restored cluster. If access was ever configured, it does so
+   * only for a node that vouches with its disk, as a restored one does.
+   */
   public static Outcome bootstrap(
       Transition transition, Envelope envelope, AccessCommand.BootstrapAccess command) {
     AccessRecord access = transition.view().table(AccessRecord.TABLE).get(OneRow.KEY);
-    if (access != null) {
+    boolean overrules =
+        transition.featureLevel() >= FeatureLevel.ENFORCED_RESTORES && isByDisk(envelope);
+    if (access != null && (access.mode() == AccessMode.ENFORCE || !overrules)) {
       return new AccessOutcome.AccessSet(access);
     }
-    Outcome stored =
-        store(transition, rootKey(transition, envelope, command.id(), command.secret()));
-    return stored instanceof Rejected
-        ? stored
-        : new AccessOutcome.AccessSet(
-            put(transition, AccessRecord.of(transition.view()).in(AccessMode.ENFORCE)));
+    ApiKeyRecord known = transition.view().table(ApiKeyRecord.TABLE).get(command.id());
+    // A known key may have been rotated, so it stays as it is if access can be managed.
+    if (known == null || !hasPermanentRoot(transition, AccessRecord.of(transition.view()))) {
+      if (known != null) {
+        remove(transition, known);
+      }
+      ApiKeyRecord root = rootKey(transition, envelope, command.id(), command.secret());
+      if (store(transition, root) instanceof Rejected rejected) {
+        return rejected;
+      }
+    }
+    return new AccessOutcome.AccessSet(
+        put(transition, AccessRecord.of(transition.view()).in(AccessMode.ENFORCE)));
+  }
+
+  private static boolean isByDisk(Envelope envelope) {
+    return new Principal(envelope.principal()).isDiskOf(envelope.proposer().value());
   }
 
   /** Records the last use of keys. Ignores keys that no longer exist. */

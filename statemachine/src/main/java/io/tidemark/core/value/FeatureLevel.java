@@ -246,6 +246,9 @@ public final class FeatureLevel {
   /** Enables refusing a suspended tenant's Redis {@code SET}. */
   public static final int SUSPENDED_SETS = 12;
 
+  /** Enables enforcing access in a restored cluster whose backup has keys but doesn't need them. */
+  public static final int ENFORCED_RESTORES = 13;
+
   /** The highest level that this version supports. */
   public static final int LATEST = 13;
 

@@ -251,6 +251,25 @@ final class AccessRulesTest {
   }
 
   @Test
+  void aRestoredNodeEnforcesAccessWithoutRevivingARotatedSecret() {
+    makeRoot();
+    byRoot(new AccessCommand.RotateKey(root, secret("next"), 0));
+    AccessCommand bootstrap = new AccessCommand.BootstrapAccess(root, secret("root"));
+
+    propose(Principal.ANONYMOUS, TenantId.DEFAULT, bootstrap);
+    cluster.changeFeatureLevel(FeatureLevel.ENFORCED_RESTORES - 1);
+    propose(Principal.ofDisk("n1"), TenantId.DEFAULT, bootstrap);
+    assertEquals(AccessMode.OFF, access().mode());
+
+    cluster.changeFeatureLevel(FeatureLevel.ENFORCED_RESTORES);
+    propose(Principal.ofDisk("n1"), TenantId.DEFAULT, bootstrap);
+    assertEquals(AccessMode.ENFORCE, access().mode());
+    assertEquals(List.of(root), access().roots());
+    ApiKeyRecord key = stored("root");
+    assertTrue(key != null && !key.accepts(secret("root"), cluster.nowMillis()));
+  }
+
+  @Test
   void keyUsageIsRecordedPerHourAndDoesNotTriggerReauthorization() {
     makeRoot();
     AccessRecord before = access();

@@ -22,8 +22,11 @@ public interface LocalMember extends ReplicatedLog, StateReader {
   /** Returns the random nonce, already on disk, with which this process registers. */
   String processNonce();
 
-  /** Returns the root key that the founding nodes agreed on, or null if there is none. */
+  /** Returns the root key that this node formed its cluster with, or null if there is none. */
   @Nullable RootKey rootKey();
+
+  /** Durably forgets that key, so that no later start installs it again. */
+  void forgetRootKey() throws IOException;
 
   /** Returns the interface for requests to other members. */
   Peers peers();

@@ -1,5 +1,6 @@
 package io.tidemark.node.cluster.member;
 
+import io.tidemark.core.access.RootKey;
 import io.tidemark.files.DurableFiles;
 import io.tidemark.node.cluster.exchange.ExchangeClient;
 import io.tidemark.node.cluster.exchange.ExchangeServer;
@@ -25,6 +26,7 @@ import io.tidemark.node.cluster.start.StartProgress;
 import io.tidemark.node.cluster.start.TlsModeCheck;
 import io.tidemark.node.cluster.start.TransportReport;
 import io.tidemark.node.cluster.tls.PeerTransport;
+import io.tidemark.node.config.ApiKeyFile;
 import io.tidemark.node.config.HostPort;
 import io.tidemark.node.config.Move;
 import io.tidemark.node.config.NodeConfig;
@@ -38,6 +40,7 @@ import io.tidemark.replica.disk.SkippedEntries;
 import io.tidemark.replica.disk.StoredLog;
 import io.tidemark.replica.ratis.RaftSettings;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.UUID;
@@ -194,6 +197,10 @@ public final class MemberStart {
       clusterMove.agree(exchange);
     }
     clusterMove.awaitConfirmation();
+    if (existing.filter(known -> known.phase() == Identity.Phase.RESTORED).isPresent()) {
+      RootKey rootKey = rootKeyAfterRestore();
+      directory.update(known -> known.withRootKey(rootKey));
+    }
     new FirstStart(config, directory, client, guard, progress, () -> randomUuid().toString())
         .run(exchange, MasterKeyCheck.ids(ports.masterKeys()));
     Identity identity = directory.identity().orElseThrow();
@@ -251,6 +258,16 @@ public final class MemberStart {
     log.repair();
     return new MemberSetup(
         config, ports, directory, progressStore, addresses, transport, peerIdentity, guard);
+  }
+
+  /** Reads the key that closes a restored cluster if its backup is open. */
+  private @Nullable RootKey rootKeyAfterRestore() throws StartRefusedException {
+    Path file = config.start().existingRootKeyFile();
+    try {
+      return file == null ? null : ApiKeyFile.readRoot(file);
+    } catch (IllegalArgumentException e) {
+      throw new StartRefusedException(Kind.USAGE, "root_key_file: " + e.getMessage(), e);
+    }
   }
 
   private static RaftStorageFiles storageOf(DataDirectory directory, Identity identity) {

@@ -243,6 +243,11 @@ public final class RaftMember implements LocalMember, AutoCloseable {
     return directory.identity().orElseThrow().rootKey();
   }
 
+  @Override
+  public void forgetRootKey() throws IOException {
+    directory.update(identity -> identity.withRootKey(null));
+  }
+
   /** Durably records the incarnation number of this process. */
   public void registered(IncarnationNumber number) throws IOException {
     directory.update(identity -> identity.withIncarnation(number.value()));

@@ -21,8 +21,8 @@ import org.jspecify.annotations.Nullable;
  *     highest when this node joined; 0 if none
  * @param processNonce the random nonce of the last process that may have registered an incarnation,
  *     recorded before the registration is proposed; empty if there was none
- * @param rootKey the root key that the founders agreed on; null if there is none or this node was
- *     not a founder
+ * @param rootKey the root key that the founders agreed on, or that a restored node has yet to
+ *     install; null if there is none or this node joined
  */
 public record Identity(
     String clusterId,
@@ -103,6 +103,11 @@ public record Identity(
   /** Returns this identity with the incarnation number that the process has registered. */
   public Identity withIncarnation(long number) {
     return new Identity(clusterId, node, phase, members, number, processNonce, rootKey);
+  }
+
+  /** Returns this identity with another root key, or none. */
+  public Identity withRootKey(@Nullable RootKey key) {
+    return new Identity(clusterId, node, phase, members, incarnation, processNonce, key);
   }
 
   /** The progress of forming or joining a cluster. */
