@@ -259,6 +259,7 @@ restore() { # FILE
   read_key
   tell_load key "$key"
   await_voters 3
+  kubectl exec tidemark-0 -- tidemark namespace resume '*/*' --skip-bound --yes
 }
 
 # The cluster archives to an S3 server, and loses all volumes. Every ref must keep its number, and the load its API key.

@@ -235,7 +235,7 @@ restore:
   # A time within the next 24 hours, such as "2027-01-01T18:00:00Z". Values that are left behind then can't restore again.
   notAfter: ""
   timeoutSeconds: 3600
-  # More options for "tidemark snapshot restore", such as ["--hold", "invoices"].
+  # More options for "tidemark snapshot restore", such as ["--raise-namespace", "tickets=500"].
   extraArgs: []
 
 # Streams the audit events with "tidemark ship".

@@ -50,7 +50,7 @@ record SourceAdvice(String file, String message, String command) {
   /** Prose, the first lines of files, and the labels of derived keys. */
   private static final Pattern NO_COMMAND =
       Pattern.compile(
-          "tidemark (command|witness|skips|checkpoint|restore 3|exact restore|opaque sequence|log"
+          "tidemark (command|witness|skips|checkpoint|restore 4|exact restore|opaque sequence|log"
               + " entry|row|backup (key id|content)|key wrap|(api|signing) key id)\\b.*|tidemark"
               + " snapshot");
 

@@ -79,7 +79,7 @@ public final class Diagnosis {
           limitRemedy(use.label()));
     }
     found.otherwiseOk("limits", "The state and its history are within their limits");
-    NamespaceFindings.add(found, state.risks(), caller);
+    NamespaceFindings.add(found, state, caller);
     CompensationFindings.add(found, state, caller);
     TenantFindings.add(found, state.tenants(), caller, now);
   }

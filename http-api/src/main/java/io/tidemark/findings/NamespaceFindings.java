@@ -4,6 +4,7 @@ import io.tidemark.access.Permission;
 import io.tidemark.core.value.NamespaceKey;
 import io.tidemark.http.api.cluster.Findings.Severity;
 import io.tidemark.node.namespace.RuleFix;
+import io.tidemark.node.operate.StateReport;
 import io.tidemark.node.operate.StateReport.Cause;
 import io.tidemark.node.operate.StateReport.Risk;
 import io.tidemark.node.service.request.Caller;
@@ -19,10 +20,21 @@ final class NamespaceFindings {
 
   private NamespaceFindings() {}
 
-  static void add(FindingList found, List<Risk> risks, Caller caller) {
+  static void add(FindingList found, StateReport state, Caller caller) {
+    if (state.refsHeld()) {
+      found.add(
+          Severity.WARNING,
+          CHECK,
+          null,
+          "New refs, Idempotency-Keys and transactions are on hold after a restore",
+          found.needingQuorum(
+              "Import those that the backup lacks, or make sure that they won't be retried. Then"
+                  + " end the hold",
+              "tidemark namespace resume '*/*'"));
+    }
     for (Cause cause : Cause.values()) {
       Severity severity = cause.blocks() ? Severity.CRITICAL : Severity.WARNING;
-      List<Risk> all = risks.stream().filter(risk -> risk.cause() == cause).toList();
+      List<Risk> all = state.risks().stream().filter(risk -> risk.cause() == cause).toList();
       List<Risk> named =
           all.stream()
               .filter(risk -> maySeeName(caller, risk.namespace()))

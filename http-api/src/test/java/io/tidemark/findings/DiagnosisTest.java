@@ -90,6 +90,7 @@ final class DiagnosisTest {
         new LimitService.Status(
             new HistoryLimits(100_000_000, 100_000_000, 100_000_000), documents, 0, 0, List.of()),
         false,
+        false,
         deadLetters,
         List.of(),
         List.of(risks),
@@ -350,6 +351,7 @@ final class DiagnosisTest {
         new StateReport(
             state(0, 0).limits(),
             false,
+            false,
             0,
             Collections.nCopies(4, call),
             List.of(),
@@ -376,6 +378,18 @@ final class DiagnosisTest {
   }
 
   @Test
+  void theHoldOnRefsNamesTheCommandThatEndsIt() throws IOException {
+    Diagnosis diagnosis = of("enforce", UP, UP);
+    diagnosis.checkState(
+        new StateReport(
+            state(0, 0).limits(), false, true, 0, List.of(), List.of(), TenantReport.EMPTY),
+        Caller.ANYONE);
+
+    assertEquals(List.of("warning namespaces null"), summary(diagnosis));
+    assertEquals("tidemark namespace resume '*/*'", bad(diagnosis).getFirst().command());
+  }
+
+  @Test
   void everyTableThatRefusesRowsWarnsBeforehand() throws IOException {
     List<LimitService.TableUse> tables =
         List.of(
@@ -385,7 +399,8 @@ final class DiagnosisTest {
     var limits = new LimitService.Status(state(0, 0).limits().limits(), 0, 0, 0, tables);
     Diagnosis diagnosis = of("enforce", UP, UP);
     diagnosis.checkState(
-        new StateReport(limits, false, 0, List.of(), List.of(), TenantReport.EMPTY), Caller.ANYONE);
+        new StateReport(limits, false, false, 0, List.of(), List.of(), TenantReport.EMPTY),
+        Caller.ANYONE);
 
     assertEquals(List.of("critical limits null", "warning limits null"), summary(diagnosis));
     assertEquals("tidemark cluster limits", diagnosis.findings().findings().getFirst().command());

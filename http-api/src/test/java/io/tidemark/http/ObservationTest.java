@@ -418,6 +418,7 @@ final class ObservationTest extends SharedServer {
         new StateReport(
             new LimitService.Status(limits, 0, 0, 0, List.of()),
             encrypted,
+            false,
             0,
             List.of(),
             List.of(),

@@ -54,6 +54,7 @@ final class RequestContextTest extends SharedServer {
         "POST   | /v1/namespaces/a/raise             | {\"to\":7}",
         "POST   | /v1/namespaces/a/continue          | {\"after\":\"7\"}",
         "POST   | /v1/namespaces/a/resume            | {}",
+        "POST   | /v1/cluster/resume                 | {\"pattern\":\"*/*\"}",
         "DELETE | /v1/namespaces/a                   | -",
         "POST   | /v1/namespaces/a/refs/a/cancel     | {}",
         "DELETE | /v1/namespaces/a/refs/a            | -",

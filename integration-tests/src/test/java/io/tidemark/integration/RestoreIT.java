@@ -337,6 +337,11 @@ final class RestoreIT {
     assertEquals(first.path("cluster_id"), cluster.path("cluster_id"));
     assertEquals(2, cluster.path("epoch").asInt(), cluster::toString);
     assertEquals(numberOfInvoice, invoice(NEW, "before-the-backup"));
+    for (String name : List.of("invoices", "monotonic", "typeid")) {
+      Answer held = NEW.node(1).generate("{\"namespace\":\"%s\",\"ref\":\"new\"}".formatted(name));
+      assertEquals("namespace_held", held.json().path("code").asText(), held::toString);
+    }
+    NEW.run("namespace", "resume", "*/*", "--skip-bound", "--yes");
     assertNotEquals(numberOfInvoice, invoice(NEW, "after-the-restore"));
     Map<String, String> lines = new TreeMap<>(AFTER);
     lines.remove("snowflake53");

@@ -234,7 +234,7 @@ final class UpgradeIT {
     assertEquals(1, events.split("\"cluster.upgraded\"", -1).length - 1, events);
   }
 
-  /** The restore raises the level of the backup, to record its bound on {@code early}. */
+  /** The restore raises the level of the backup, to record its holds. */
   private void restore(Path backup, Map<String, String> documents) {
     RealNode node = restored.node(0);
     restored.run(
@@ -255,7 +255,7 @@ final class UpgradeIT {
     useThisVersion(node);
     restored.start(node);
     node.awaitReady(RealCluster.PATIENCE);
-    assertTrue(ok(finish(node)).path("previous_level").asInt() >= Math.max(level, 6));
+    assertTrue(ok(finish(node)).path("previous_level").asInt() >= FeatureLevel.DEFAULT_HOLDS);
     awaitMigrated(node);
     DocumentHistory.verifyDocuments(node, documents);
   }

@@ -11,6 +11,7 @@ import io.tidemark.core.namespace.NamespaceRecord;
 import io.tidemark.core.namespace.SequenceRule;
 import io.tidemark.core.register.RegisterCommand;
 import io.tidemark.core.register.RegisterOutcome;
+import io.tidemark.core.restore.RestoreCommand;
 import io.tidemark.core.value.Membership;
 import io.tidemark.core.value.NamespaceName;
 import io.tidemark.core.value.PeriodLabel;
@@ -91,6 +92,9 @@ final class ChangeLog {
       case RegisterOutcome.Resumed(boolean wasHeld)
           when wasHeld && envelope.command() instanceof RegisterCommand.Resume resume ->
           Optional.of("%s was resumed".formatted(named(envelope.tenant(), resume.namespace())));
+      case RegisterOutcome.Resumed(boolean wasHeld)
+          when wasHeld && envelope.command() instanceof RestoreCommand.ResumeMatching resume ->
+          Optional.of("the namespaces that match %s were resumed".formatted(resume.pattern()));
       case CompensationOutcome.DestinationPut(
               NamespaceName name,
               DestinationRecord destination,

@@ -208,7 +208,7 @@ final class IssuerNodeTest {
             RestorePlan.INCARNATIONS_MIN,
             new Cutoff(System.currentTimeMillis(), 0),
             null,
-            new NamespaceBounds(List.of(), List.of(), RestorePlan.EARLY_MILLIS_DEFAULT));
+            new NamespaceBounds(List.of(), List.of(), List.of(), RestorePlan.EARLY_MILLIS_DEFAULT));
     RestoredDirectory.write(SnapshotSource.of(backup), plan, config.dataDir(), N1, null);
     startVoter();
   }

@@ -41,6 +41,8 @@ import io.tidemark.core.namespace.NamespaceRules;
 import io.tidemark.core.register.RegisterCommand;
 import io.tidemark.core.register.RegisterRules;
 import io.tidemark.core.register.RetentionSweep;
+import io.tidemark.core.restore.RestoreCommand;
+import io.tidemark.core.restore.ResumeRules;
 import io.tidemark.core.state.Transition;
 import io.tidemark.core.tenant.FormerTenant;
 import io.tidemark.core.tenant.TenantCommand;
@@ -114,6 +116,7 @@ final class Dispatcher {
         yield TransactionRules.decide(transition, envelope, c);
       }
       case RegisterCommand c -> RegisterRules.decide(transition, envelope, c);
+      case RestoreCommand.ResumeMatching c -> ResumeRules.resume(transition, envelope, c);
       case LeaseCommand c -> LeaseRules.decide(transition, envelope, c);
       case EventCommand.RecordDenials c ->
           EventRules.decide(transition, envelope, FormerTenant.reassign(transition, c));

@@ -65,6 +65,7 @@ final class CommandEncoding {
     LimitEncoding.addCommands(union);
     TenantEncoding.addCommands(union);
     TimeEncoding.addCommands(union);
+    RestoreEncoding.addCommands(union);
     RegisterEncoding.addCommands(union);
     TokenEncoding.addCommands(union);
     TransactionEncoding.addCommands(union);

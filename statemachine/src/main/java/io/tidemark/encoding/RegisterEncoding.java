@@ -5,14 +5,12 @@ import static io.tidemark.encoding.Codec.INTEGER;
 import static io.tidemark.encoding.Codec.NUMBER;
 import static io.tidemark.encoding.Codec.TEXT;
 import static io.tidemark.encoding.Codec.array;
-import static io.tidemark.encoding.Codec.inline;
 import static io.tidemark.encoding.Codec.versioned;
 import static io.tidemark.encoding.ValueEncoding.DETAILS;
 import static io.tidemark.encoding.ValueEncoding.HASH;
 import static io.tidemark.encoding.ValueEncoding.LABEL;
 import static io.tidemark.encoding.ValueEncoding.NAME;
 import static io.tidemark.encoding.ValueEncoding.NO_FIELDS;
-import static io.tidemark.encoding.ValueEncoding.PATTERN;
 import static io.tidemark.encoding.ValueEncoding.WINDOW;
 
 import io.tidemark.core.command.Command;
@@ -26,11 +24,7 @@ import io.tidemark.core.line.ForeignValue;
 import io.tidemark.core.line.RangeKey;
 import io.tidemark.core.line.SeriesKey;
 import io.tidemark.core.line.SeriesRecord;
-import io.tidemark.core.namespace.NamespacePattern;
 import io.tidemark.core.namespace.ReservedCapacityRecord;
-import io.tidemark.core.namespace.RestoreHistory;
-import io.tidemark.core.namespace.RestoreHistory.Bound;
-import io.tidemark.core.namespace.RestoreHistory.Restore;
 import io.tidemark.core.namespace.ResumeRecord;
 import io.tidemark.core.namespace.UnusedSequences;
 import io.tidemark.core.register.ImportRow;
@@ -45,7 +39,6 @@ import io.tidemark.core.register.RegisterOutcome.Imported;
 import io.tidemark.core.register.RegisterOutcome.Resumed;
 import io.tidemark.core.register.RetentionSweep;
 import io.tidemark.core.register.SweepKey;
-import io.tidemark.core.state.EpochFloor;
 import io.tidemark.core.state.OneRow;
 import io.tidemark.core.transaction.IssueScope;
 import io.tidemark.core.transaction.OpenDateKey;
@@ -78,36 +71,6 @@ final class RegisterEncoding {
                   f.field(EnumEncoding.IMPORT_STATE, ImportRow::state),
                   f.optional(TEXT, ImportRow::reason, "")));
 
-  private static final Codec<NamespacePattern> NAMESPACES =
-      array(
-          f ->
-              new NamespacePattern(
-                  f.field(PATTERN, NamespacePattern::tenant),
-                  f.field(PATTERN, NamespacePattern::name)));
-
-  private static final Codec<Bound> BOUND =
-      array(f -> new Bound(f.field(NAMESPACES, Bound::pattern), f.number(Bound::values)));
-
-  private static final Codec<Restore> RESTORE =
-      array(
-          f ->
-              new Restore(
-                  f.number(Restore::epoch),
-                  f.number(Restore::values),
-                  f.number(Restore::floorMillis),
-                  f.number(Restore::nextNamespaceNumber),
-                  f.number(Restore::earlyMillisMax),
-                  f.list(BOUND, Restore::bounds),
-                  f.list(NAMESPACES, Restore::holds)));
-
-  private static final Codec<EpochFloor> FLOOR =
-      inline(
-          f ->
-              new EpochFloor(
-                  f.number(EpochFloor::values),
-                  f.number(EpochFloor::timeMillis),
-                  f.flag(EpochFloor::exact)));
-
   private static final Codec<DocumentLink> LINK =
       versioned(
           f ->
@@ -137,16 +100,6 @@ final class RegisterEncoding {
           SeriesRecord.RESERVED_CAPACITY,
           RowKeys.SERIES,
           TransactionEncoding.RESERVED_CAPACITY_RECORD);
-
-  static final TableEncoding<OneRow, RestoreHistory> RESTORES =
-      new TableEncoding<>(
-          RestoreHistory.TABLE,
-          RowKeys.ONE_ROW,
-          versioned(
-              f ->
-                  new RestoreHistory(
-                      f.field(FLOOR, RestoreHistory::base),
-                      f.list(RESTORE, RestoreHistory::restores))));
 
   static final TableEncoding<NamespaceKey, ResumeRecord> RESUMES =
       new TableEncoding<>(

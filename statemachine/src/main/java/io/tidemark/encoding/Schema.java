@@ -52,7 +52,7 @@ public final class Schema {
               LimitEncoding.LIMITS,
               CompensationEncoding.SWEEP,
               RegisterEncoding.SERIES,
-              RegisterEncoding.RESTORES,
+              RestoreEncoding.RESTORES,
               RegisterEncoding.RESUMES,
               RegisterEncoding.IN_ORDER,
               RegisterEncoding.BY_ID,

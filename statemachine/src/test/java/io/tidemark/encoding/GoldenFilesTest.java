@@ -120,6 +120,7 @@ final class GoldenFilesTest {
     commands.add(LimitSamples.COMMAND.getClass());
     commands.add(TimeSamples.LIMIT.getClass());
     commands.add(TimeSamples.ACCEPT.getClass());
+    commands.add(RestoreSamples.RESUME.getClass());
     commands.add(EncryptionSamples.CHANGE.getClass());
     commands.add(EncryptionSamples.PAD.getClass());
     IssuerSamples.COMMANDS.values().forEach(command -> commands.add(command.getClass()));
@@ -497,6 +498,8 @@ final class GoldenFilesTest {
     goldens.add(entry("entry-put-immediate-retention", 11, RegisterSamples.IMMEDIATE_RETENTION));
     goldens.add(entry("entry-registry-import-overwrite", 11, RegisterSamples.OVERWRITE));
     goldens.add(extended(RegisterSamples.SHORTENED));
+    goldens.add(extended(RestoreSamples.HELD));
+    goldens.add(entry("entry-resume-matching", 13, RestoreSamples.RESUME));
     goldens.add(entry("entry-reserve-date-end", 11, RegisterSamples.reservationWithDateEnd()));
     goldens.add(entry("entry-tx-commit-date-end", 11, RegisterSamples.commitWithDateEnd()));
   }

@@ -249,12 +249,13 @@ final class RegisterSamples {
             12,
             864_000_000,
             List.of(new RestoreHistory.Bound(invoices, 500)),
-            List.of(NamespacePattern.parse("credits").orElseThrow()));
+            List.of(NamespacePattern.parse("credits").orElseThrow()),
+            List.of(NamespacePattern.ALL));
     return List.of(
         new Row<>(RegisterEncoding.SERIES, SERIES, new SeriesRecord("cus_aB3x", 12)),
         new Row<>(RegisterEncoding.SERIES_RESERVED_CAPACITY, SERIES, new ReservedCapacityRecord(7)),
         new Row<>(
-            RegisterEncoding.RESTORES,
+            RestoreEncoding.RESTORES,
             OneRow.KEY,
             new RestoreHistory(new EpochFloor(900, 1_700_000_000_000L, true), List.of(restore))),
         new Row<>(RegisterEncoding.RESUMES, NAMESPACE, new ResumeRecord(List.of(3L, 5L))),

@@ -101,6 +101,7 @@ final class LostCluster {
             new NamespaceBounds(
                 List.of(new RestoreHistory.Bound(pattern(RegisterNamespace.CREDITS), skipped)),
                 List.of(pattern(RegisterNamespace.BILLS)),
+                List.of(NamespacePattern.ALL),
                 0));
     SimulatedStore rows = backup.copy();
     rows.writeOnly(restoration::applyTo);

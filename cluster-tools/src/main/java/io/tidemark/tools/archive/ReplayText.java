@@ -13,7 +13,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,8 +26,6 @@ record ReplayText(
 
   /** A leader writes a segment at least every 10 s. */
   private static final Duration STOPPED_AFTER = Duration.ofMinutes(1);
-
-  private static final int HOLDS_LISTED_MAX = 16;
 
   /**
    * Parts of printed commands. All but the first begin with a space.
@@ -111,9 +108,6 @@ record ReplayText(
     }
     lines.add(nextStep());
     lines.add("  " + nextCommand());
-    if (file != null && !isExact()) {
-      lines.add("A gapless sequence continues without a gap only if --hold names it.");
-    }
     if (isPlainBackup()) {
       lines.add(
           "Don't give these nodes the old cluster's archive, backup directory or addresses while it"
@@ -181,13 +175,7 @@ record ReplayText(
     return "tidemark snapshot restore "
         + file
         + (isPlainBackup() ? arguments.otherNode() : arguments.successor())
-        + (isExact() ? "" : holds() + " --reserved-at-most N --old-cluster-stopped");
-  }
-
-  private String holds() {
-    return report.gapless().size() > HOLDS_LISTED_MAX
-        ? " --hold '*/*'"
-        : report.gapless().stream().map(name -> " --hold " + name).collect(Collectors.joining());
+        + (isExact() ? "" : " --reserved-at-most N --old-cluster-stopped");
   }
 
   private String lastEntryAt() {

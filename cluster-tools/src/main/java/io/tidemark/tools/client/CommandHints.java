@@ -65,6 +65,7 @@ public final class CommandHints {
     commands.put("GET " + NAMESPACE, "namespace get $1");
     commands.put("GET /v1/namespaces", "namespace list");
     commands.put("POST /v1/transactions/([\\w.-]+)/cancel", "tx cancel $1");
+    commands.put("POST /v1/cluster/resume", "namespace resume \"*/*\"");
     commands.put("PATCH /v1/cluster/limits", "cluster limits set");
     commands.put("GET /v1/cluster", "cluster status -o json");
     commands.put("PUT /v1/destinations/NAME", "destination put NAME URL");

@@ -33,15 +33,18 @@ import picocli.CommandLine.Spec;
     name = "resume",
     description = {
       "Resume a namespace that a restore put on hold.",
-      "Import the documents that were issued after the backup first. Each line continues after its"
-          + " highest restored or imported ID, unless you give a later one. The command shows these"
-          + " IDs and asks for confirmation."
+      "Import the documents that were issued after the backup first. Each line of a gapless"
+          + " sequence continues after its highest restored or imported ID, unless you give a later"
+          + " one. The command shows these IDs and asks for confirmation.",
+      "With a pattern, which needs a root key, all other matching namespaces accept new refs and"
+          + " transactions again, including those that you create later."
     },
     footer = {
       "",
       "Examples:",
       "  tidemark namespace resume invoices",
-      "  tidemark namespace resume invoices --after INV-2026-000412 --yes"
+      "  tidemark namespace resume invoices --after INV-2026-000412 --yes",
+      "  tidemark namespace resume '*/*'"
     })
 final class NamespaceResumeCommand implements Callable<Integer> {
   private static final List<String> HEADER =
@@ -58,7 +61,9 @@ final class NamespaceResumeCommand implements Callable<Integer> {
   @Mixin private ClientOptions client;
   @Mixin private ConfirmationPrompt consent;
 
-  @Parameters(paramLabel = "NAME", description = "The namespace.")
+  @Parameters(
+      paramLabel = "NAME",
+      description = "The namespace, or a pattern such as orders-*, acme/* or */*.")
   private String name = "";
 
   @Option(
@@ -68,6 +73,13 @@ final class NamespaceResumeCommand implements Callable<Integer> {
           "The last ID that was handed out on a line, booked or not. Repeatable, once per period"
               + " and series.")
   private List<String> after = new ArrayList<>();
+
+  @Option(
+      names = "--skip-bound",
+      description =
+          "Resume the matching gapless sequences without their last IDs. Each gets a permanent gap"
+              + " as large as the restore's bound.")
+  private boolean skipBound;
 
   @Option(names = "--list", description = "Only print the last ID of every line; don't resume.")
   private boolean list;
@@ -79,6 +91,13 @@ final class NamespaceResumeCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws JsonProcessingException {
+    if (skipBound || name.contains("*") || name.contains("/")) {
+      if (list || !after.isEmpty()) {
+        throw new ParameterException(
+            spec.commandLine(), "--after and --list need one namespace, without --skip-bound");
+      }
+      return new PatternResume(spec, client, consent, name, skipBound).run(dryRun);
+    }
     if (list) {
       return list();
     }
@@ -97,6 +116,13 @@ final class NamespaceResumeCommand implements Callable<Integer> {
         return Fields.print(spec, client, checked);
       }
       if (!consent.confirm("%s will issue IDs again.".formatted(name), name)) {
+        return ExitCode.FAILED.code();
+      }
+    } else if (hold.refsHeld()) {
+      if (dryRun) {
+        return Fields.print(spec, client, shown);
+      }
+      if (!consent.confirm(PatternResume.consequence(name), name)) {
         return ExitCode.FAILED.code();
       }
     } else {
@@ -123,7 +149,7 @@ final class NamespaceResumeCommand implements Callable<Integer> {
         HoldPage.class,
         HEADER,
         NamespaceResumeCommand::row,
-        page -> page.held() ? "" : "%s is not on hold".formatted(name));
+        page -> page.held() || page.refsHeld() ? "" : "%s is not on hold".formatted(name));
   }
 
   private String path() {

@@ -7,6 +7,7 @@ import io.tidemark.core.restore.Restoration.Cutoff;
 import io.tidemark.core.restore.Restoration.NamespaceBounds;
 import io.tidemark.node.access.ApiKeyGenerator;
 import io.tidemark.node.config.NodeConfig;
+import io.tidemark.node.recovery.restore.RestoreForecast;
 import io.tidemark.node.recovery.restore.RestorePlan;
 import io.tidemark.snapshot.SnapshotContent;
 import java.security.SecureRandom;
@@ -179,6 +180,20 @@ final class BoundOptions {
     return restoredAt == null;
   }
 
+  /** Stops the first run if the bound uses up a sequence, unless the operator accepts that. */
+  void requireAccepted(RestoreForecast forecast) {
+    List<String> names =
+        forecast.usedUp().stream()
+            .filter(key -> namespaces.exhaustible.stream().noneMatch(each -> each.matches(key)))
+            .map(forecast::describe)
+            .toList();
+    if (isFirstRun() && !names.isEmpty()) {
+      throw usage(
+          "the bound would use up these sequences, so nothing was restored: %s. Give each a lower bound that is still true with --raise-namespace NAME=N, or accept that it issues nothing more with --allow-exhaustion NAME"
+              .formatted(String.join(", ", names)));
+    }
+  }
+
   /** Returns the time by which the old cluster had stopped. */
   long restoredMillis() {
     Instant now = wall.instant();
@@ -225,7 +240,7 @@ final class BoundOptions {
         incarnationsMax != null ? incarnationsMax : RestorePlan.defaultIncarnations(ageSeconds),
         cutoff,
         newRootKey == null ? givenRootKey() : new RootKey(newRootKey.id(), newRootKey.hash()),
-        new NamespaceBounds(namespaces.bounds, namespaces.holds, earlyMillis));
+        new NamespaceBounds(namespaces.bounds, namespaces.holds, namespaces.noHolds, earlyMillis));
   }
 
   private static IllegalArgumentException usage(String line) {

@@ -3,6 +3,7 @@ package io.tidemark.tools.snapshot;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.tidemark.access.ApiKeyText;
 import io.tidemark.core.access.RootKey;
+import io.tidemark.core.namespace.NamespacePattern;
 import io.tidemark.core.restore.Restoration.NamespaceBounds;
 import io.tidemark.node.recovery.restore.RestoreForecast;
 import io.tidemark.node.recovery.restore.RestorePlan;
@@ -23,6 +24,10 @@ record BoundsText(RestorePlan plan, RestoreForecast forecast, @Nullable ApiKeyTe
     ObjectNode raised = json.putObject("raised_namespaces");
     forecast.raised().forEach((name, values) -> raised.put(name, values.toString()));
     forecast.held().forEach(json.putArray("held")::add);
+    json.put("refs_held", forecast.refsHeld());
+    forecast.usedUp().stream()
+        .map(key -> NamespacePattern.of(key).toString())
+        .forEach(json.putArray("used_up")::add);
     Stream.concat(forecast.raised().keySet().stream(), forecast.held().stream())
         .filter(forecast.deleted()::contains)
         .forEach(json.putArray("deleted")::add);
@@ -50,6 +55,7 @@ record BoundsText(RestorePlan plan, RestoreForecast forecast, @Nullable ApiKeyTe
                     "RAISED             %s by %d values"
                         .formatted(forecast.describe(name), values)));
     forecast.held().forEach(name -> lines.add("HELD               " + forecast.describe(name)));
+    forecast.usedUp().forEach(key -> lines.add("USED UP            " + forecast.describe(key)));
     forecast.unused().forEach(name -> lines.add("UNUSED             " + name));
     lines.add("SNOWFLAKES FROM    " + plan.snowflakesFrom());
   }
@@ -69,6 +75,13 @@ record BoundsText(RestorePlan plan, RestoreForecast forecast, @Nullable ApiKeyTe
       lines.add("  tidemark documents import NAME FILE");
       lines.add("  tidemark namespace resume NAME");
     }
+    if (forecast.refsHeld()) {
+      lines.add("");
+      lines.add(
+          "New refs, Idempotency-Keys and transactions are refused (409 namespace_held), because");
+      lines.add("the old cluster may have answered them. Once none of those can be retried, run:");
+      lines.add("  tidemark namespace resume '*/*'");
+    }
     if (!forecast.unused().isEmpty()) {
       lines.add("");
       lines.add(
@@ -81,11 +94,9 @@ record BoundsText(RestorePlan plan, RestoreForecast forecast, @Nullable ApiKeyTe
     if (plan.valuesMax() > 0) {
       lines.add("");
       lines.add(
-          "%s sequence whose template or max has no more than %d values is used up (507 sequence_exhausted)."
-              .formatted(raisesAllAlike() ? "A" : "Any other", plan.valuesMax()));
-      lines.add(
-          "So is a new one, unless you say that the old cluster never had a namespace of its"
-              + " name:");
+          "A new sequence skips the bound too, or is held if it is gapless, unless you say that"
+              + " the");
+      lines.add("old cluster never had a namespace of its name:");
       lines.add("  tidemark namespace put NAME kind=sequence template=TEMPLATE --never-issued");
       lines.add("Periods that begin after %s start at their start.".formatted(plan.periodsFrom()));
       if (plan.namespaces().earlyMillisMax() > 0) {
@@ -125,6 +136,7 @@ record BoundsText(RestorePlan plan, RestoreForecast forecast, @Nullable ApiKeyTe
         .forEach(
             bound -> options.append(" --raise-namespace '%s'".formatted(RestorePlan.text(bound))));
     namespaces.holds().forEach(hold -> options.append(" --hold '%s'".formatted(hold)));
+    namespaces.noHolds().forEach(noHold -> options.append(" --no-hold '%s'".formatted(noHold)));
     if (namespaces.earlyMillisMax() != RestorePlan.EARLY_MILLIS_DEFAULT) {
       options
           .append(" --early-at-most ")

@@ -22,13 +22,29 @@ final class NamespaceBoundOptions {
   List<RestoreHistory.Bound> bounds = new ArrayList<>();
 
   @Option(
+      names = "--no-hold",
+      paramLabel = "PATTERN",
+      converter = PatternConverter.class,
+      description =
+          "Let the matching namespaces continue without a hold. A retried ref or transaction can"
+              + " then get a second ID, and a gapless sequence gets a gap. Repeatable.")
+  List<NamespacePattern> noHolds = new ArrayList<>();
+
+  @Option(
       names = "--hold",
       paramLabel = "PATTERN",
       converter = PatternConverter.class,
       description =
-          "Don't raise the matching gapless sequences. They issue nothing until you have imported"
-              + " their missing documents and run 'tidemark namespace resume'. Repeatable.")
+          "Hold the matching gapless sequences, although a wider --no-hold matches them."
+              + " Repeatable.")
   List<NamespacePattern> holds = new ArrayList<>();
+
+  @Option(
+      names = "--allow-exhaustion",
+      paramLabel = "PATTERN",
+      converter = PatternConverter.class,
+      description = "Accept that the bound uses up the matching sequences. Repeatable.")
+  List<NamespacePattern> exhaustible = new ArrayList<>();
 
   static final class PatternConverter implements ITypeConverter<NamespacePattern> {
     @Override

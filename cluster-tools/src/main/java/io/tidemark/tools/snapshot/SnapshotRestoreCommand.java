@@ -54,8 +54,8 @@ import picocli.CommandLine.Spec;
           + " --name, --peers and any master key.",
       "With any other file, the old cluster may have issued IDs after the backup, so every number"
           + " line is raised past anything it could have reserved. You must supply that bound with"
-          + " --reserved-at-most or --raise-by. To continue invoice numbers without a gap, add"
-          + " --hold.",
+          + " --reserved-at-most or --raise-by. Gapless sequences, new refs and new transactions"
+          + " are then on hold until you run 'tidemark namespace resume'.",
       "Run it for one node; it prints the command for each other node. Start the nodes when all are"
           + " restored."
     },
@@ -63,7 +63,7 @@ import picocli.CommandLine.Spec;
       "",
       "Example:",
       "  tidemark snapshot restore tidemark.snapshot --config node.yaml \\",
-      "    --hold invoices --reserved-at-most 1000 --old-cluster-stopped"
+      "    --reserved-at-most 1000 --old-cluster-stopped"
     })
 final class SnapshotRestoreCommand implements Callable<Integer> {
 
@@ -173,11 +173,12 @@ final class SnapshotRestoreCommand implements Callable<Integer> {
     RestorePlan plan = bounds.plan(backup, config, restoredMillis, newRootKey);
     refuseIfPresent(plan.restoration().refusal(backup.cluster()));
     RestoredDirectory.requireUnused(config.dataDir());
+    RestoreForecast forecast = RestoreForecast.of(plan, rules);
+    bounds.requireAccepted(forecast);
     ArchiveLocation archive = config.archive();
     if (archive != null && backup.fence() == 0 && bounds.isFirstRun()) {
       requireCovers(archive, source, plan);
     }
-    RestoreForecast forecast = RestoreForecast.of(plan, rules);
     PrintWriter err = spec.commandLine().getErr();
     forecast.warnings().forEach(warning -> err.println("warning: " + warning));
     err.flush();

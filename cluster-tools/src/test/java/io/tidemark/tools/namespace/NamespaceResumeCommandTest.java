@@ -55,6 +55,41 @@ final class NamespaceResumeCommandTest {
   }
 
   @Test
+  void aPatternShowsTheGapsBeforeItAsksAndResumes() {
+    String skipped =
+        """
+        {"matching":"*/*","dry_run":true,"gapless_count":3,
+         "gapless":[{"name":"acme/inv","held":false,"skipped":"100","next_id":"INV-0102"}]}
+        """;
+    String call =
+        "POST /v1/cluster/resume application/json"
+            + " {\"pattern\":\"*/*\",\"skip_bound\":true,\"dry_run\":%s}";
+    try (FakeNode node = FakeNode.answering(200, skipped)) {
+      String line = "namespace resume */* --skip-bound --endpoints " + node.url();
+      CommandRun unconfirmed = run(line.split(" "));
+
+      assertEquals(2, unconfirmed.exit(), unconfirmed.err());
+      for (String shown : List.of("permanent gap", "acme/inv", "INV-0102", "2 more")) {
+        assertTrue(unconfirmed.err().contains(shown), unconfirmed.err());
+      }
+      assertEquals(2, run((line + " --after 7 --yes").split(" ")).exit());
+      assertEquals(List.of(call.formatted(true)), node.calls());
+
+      assertEquals(0, run((line + " --yes").split(" ")).exit());
+      assertEquals(call.formatted(false), node.calls().getLast());
+    }
+  }
+
+  @Test
+  void theHoldOnRefsOfOneNamespaceEndsOnlyWithConfirmation() {
+    String hold = "{\"name\":\"a\",\"held\":false,\"refs_held\":true,\"lines\":[]}";
+    try (FakeNode node = FakeNode.answering(200, hold)) {
+      assertEquals(2, run("namespace", "resume", "a", "--endpoints", node.url()).exit());
+      assertEquals(List.of("GET /v1/namespaces/a/hold application/json"), node.calls());
+    }
+  }
+
+  @Test
   void continueFailsOverBecauseItIsRepeatable() {
     try (FakeNode hangingUp = FakeNode.hangingUp();
         FakeNode well = FakeNode.answering(200, "{}")) {

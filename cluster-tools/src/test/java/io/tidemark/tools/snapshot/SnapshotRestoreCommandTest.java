@@ -27,12 +27,15 @@ import io.tidemark.core.command.Envelope;
 import io.tidemark.core.encryption.EncryptionRules;
 import io.tidemark.core.encryption.WrappedKey;
 import io.tidemark.core.incarnation.IncarnationCommand;
+import io.tidemark.core.line.LineCommand;
 import io.tidemark.core.namespace.NamespaceCommand;
 import io.tidemark.core.namespace.NamespaceRule;
 import io.tidemark.core.namespace.Precondition;
+import io.tidemark.core.namespace.RefHold;
 import io.tidemark.core.namespace.SequenceMode;
 import io.tidemark.core.namespace.SequenceRule;
 import io.tidemark.core.state.Tables;
+import io.tidemark.core.state.View;
 import io.tidemark.core.value.ClusterSecret;
 import io.tidemark.core.value.FeatureLevel;
 import io.tidemark.core.value.IncarnationNumber;
@@ -40,7 +43,9 @@ import io.tidemark.core.value.LogPosition;
 import io.tidemark.core.value.Membership;
 import io.tidemark.core.value.NamespaceName;
 import io.tidemark.core.value.NodeName;
+import io.tidemark.core.value.PeriodLabel;
 import io.tidemark.core.value.TenantId;
+import io.tidemark.core.value.TimeWindow;
 import io.tidemark.crypto.DataKey;
 import io.tidemark.crypto.MasterKey;
 import io.tidemark.files.DurableFiles;
@@ -365,12 +370,51 @@ final class SnapshotRestoreCommandTest {
   }
 
   @Test
+  void everythingIsHeldByDefault() throws Exception {
+    JsonNode restored = json(restore(backup(false, 12)));
+
+    assertEquals("[\"credits\",\"invoices\"]", restored.path("held").toString());
+    assertTrue(restored.path("refs_held").asBoolean());
+    assertEquals(0, restored.path("warnings").size(), restored::toString);
+    try (MemoryStore state = stateOf("n1")) {
+      assertTrue(state.read(RefHold::of).isInForce());
+      assertEquals(FeatureLevel.DEFAULT_HOLDS, state.read(View::cluster).featureLevel());
+    }
+  }
+
+  @Test
   void everyGaplessSequenceThatIsRaisedGetsAWarning() throws Exception {
-    CommandRun run = restore(backup(false));
+    CommandRun run = restore(backup(false), "--no-hold", "*/*");
     assertEquals(2, json(run).path("warnings").size(), run.err());
-    assertTrue(run.err().contains("gap: credits by 5."), run.err());
-    assertTrue(run.err().contains("5 of the 9 values"), run.err());
+    assertFalse(json(run).path("refs_held").asBoolean());
+    assertTrue(run.err().contains("credits gets a permanent gap of 5 values"), run.err());
     assertTrue(run.err().contains("--hold invoices"), run.err());
+  }
+
+  @Test
+  void aBoundThatUsesUpASequenceNeedsConsentForEach() throws Exception {
+    Path backup = backup(false);
+    try (MemoryStore store = new MemoryStore()) {
+      SnapshotFile.load(backup, store);
+      NamespaceName name = new NamespaceName("webshop");
+      NamespaceRule rule =
+          NamespaceRule.of(SequenceRule.DEFAULT.withTemplate("W{seq:1}", Reset.NONE, "UTC"));
+      apply(store, 10, new NamespaceCommand.PutNamespace(name, rule, Precondition.none(), false));
+      apply(
+          store,
+          11,
+          new LineCommand.RaiseHighWaterMark(name, PeriodLabel.NONE, 5, TimeWindow.EMPTY));
+      store.read(view -> SnapshotFile.write(view, backup));
+    }
+    String options = "--no-hold=invoices --raise-namespace=invoices=9 --allow-exhaustion=inv*";
+
+    refused(restore(backup), "nothing was restored: webshop.");
+    refused(restore(backup, options.split(" ")), "nothing was restored: webshop.");
+    refused(restore(backup, options.replace("inv*", "w*").split(" ")), "restored: invoices.");
+    assertFalse(Files.exists(home.resolve("n1")));
+
+    JsonNode restored = json(restore(backup, (options + " --allow-exhaustion=w*").split(" ")));
+    assertEquals("[\"invoices\",\"webshop\"]", restored.path("used_up").toString());
   }
 
   @Test
@@ -379,6 +423,8 @@ final class SnapshotRestoreCommandTest {
     CommandRun run =
         restore(
             backup,
+            "--no-hold",
+            "*",
             "--hold",
             "inv*",
             "--hold",
@@ -393,9 +439,8 @@ final class SnapshotRestoreCommandTest {
     assertEquals("[\"invoices\"]", first.path("held").toString());
     assertEquals("{\"credits\":\"900\"}", first.path("raised_namespaces").toString());
     assertEquals(3, first.path("warnings").size(), run.err());
-    assertTrue(run.err().contains("orders, which is not gapless"), run.err());
-    assertTrue(run.err().contains("--hold acme/* matches no sequence"), run.err());
-    assertTrue(run.err().contains("no effect on other kinds"), run.err());
+    assertTrue(run.err().contains("--hold orders has no effect"), run.err());
+    assertTrue(run.err().contains("--hold acme/* matches no namespace"), run.err());
 
     List<String> words =
         new ArrayList<>(ShellLine.words(first.path("commands").path("n2").asText()));
@@ -425,12 +470,12 @@ final class SnapshotRestoreCommandTest {
       store.read(view -> SnapshotFile.write(view, backup));
     }
 
-    CommandRun run = restore(backup, "--hold", "held/invoices");
+    CommandRun run = restore(backup, "--no-hold", "*/*", "--hold", "held/invoices");
 
     assertEquals("[\"held/invoices\"]", json(run).path("held").toString());
     assertEquals("[\"held/invoices\"]", json(run).path("deleted").toString());
-    assertTrue(run.err().contains("gone/invoices (deleted) by 5"), run.err());
-    assertFalse(run.err().contains("matches no sequence"), run.err());
+    assertTrue(run.err().contains("gone/invoices (deleted) gets a permanent gap"), run.err());
+    assertFalse(run.err().contains("matches no"), run.err());
     assertFalse(run.err().contains("purged"), run.err());
   }
 

@@ -224,7 +224,7 @@ public final class QueryParameters implements QueryCheck {
             "Files",
             Set.of("overwrite"),
             "Cluster",
-            Set.of("step_limit", "time"),
+            Set.of("step_limit", "time", "pattern", "skip_bound"),
             "Access",
             Set.of("claims", "search", "state", "to", "page_size", "include_deleted"));
 

@@ -83,7 +83,10 @@ final class BackupFaults {
     Node.remove(copy);
   }
 
-  /** Stops the cluster permanently and restores the data directories of a new one. */
+  /**
+   * Stops the cluster permanently and restores the data directories of a new one. It holds only
+   * what the flags name, so that the clients go on without an operator.
+   */
   private static void restoreFrom(Db db, Path backup, String... flags) {
     db.nodes().parallelStream().forEach(Node::kill);
     String stopped = Instant.now().toString();
@@ -107,6 +110,8 @@ final class BackupFaults {
                   "2",
                   "--restored-at",
                   stopped,
+                  "--no-hold",
+                  "*/*",
                   "--old-cluster-stopped"));
       arguments.addAll(List.of(flags));
       arguments.addAll(db.masterKeys().offlineFlags());

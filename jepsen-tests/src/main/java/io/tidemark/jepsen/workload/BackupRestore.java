@@ -99,6 +99,8 @@ final class BackupRestore implements Workload {
                     "2",
                     "--restored-at",
                     stopped,
+                    "--no-hold",
+                    "*/*",
                     "--old-cluster-stopped"));
         arguments.addAll(db.masterKeys().offlineFlags());
         OperatorCommand.offline(db, arguments.toArray(String[]::new)).requireSuccess();

@@ -11,6 +11,7 @@ import java.util.Optional;
  * What an operator should know about the state that one member has applied.
  *
  * @param encrypted whether encryption at rest is enabled
+ * @param refsHeld whether a restore still holds new refs in any namespace
  * @param deadLetters how many compensations need an operator
  * @param failingCalls the compensations that keep failing; as old as the risks
  * @param risks the namespaces that need attention, the most urgent first; possibly a few minutes
@@ -20,6 +21,7 @@ import java.util.Optional;
 public record StateReport(
     LimitService.Status limits,
     boolean encrypted,
+    boolean refsHeld,
     long deadLetters,
     List<FailingCall> failingCalls,
     List<Risk> risks,

@@ -3,6 +3,7 @@ package io.tidemark.node.operate;
 import io.tidemark.core.compensation.CompensationRecord;
 import io.tidemark.core.encryption.EncryptionRecord;
 import io.tidemark.core.namespace.NamespaceRecord;
+import io.tidemark.core.namespace.RefHold;
 import io.tidemark.core.state.HistoryLimits;
 import io.tidemark.core.state.View;
 import io.tidemark.core.value.NamespaceKey;
@@ -102,6 +103,7 @@ public final class StateSurvey {
     return new StateReport(
         LimitService.status(view, HistoryLimits.of(view)),
         EncryptionRecord.of(view) != null,
+        RefHold.of(view).isInForce(),
         view.table(CompensationRecord.DEAD).rows(),
         scan.failingCalls(),
         scan.risks(),

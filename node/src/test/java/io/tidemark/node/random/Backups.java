@@ -82,7 +82,11 @@ final class Backups {
    *
    * @param ownBounds the namespaces that get a bound of their own
    */
-  Restoration restore(Cluster cluster, List<NamespaceKey> ownBounds, List<NamespacePattern> holds) {
+  Restoration restore(
+      Cluster cluster,
+      List<NamespaceKey> ownBounds,
+      List<NamespacePattern> holds,
+      List<NamespacePattern> noHolds) {
     if (latest == null) {
       take(cluster);
     }
@@ -91,11 +95,14 @@ final class Backups {
     Map<NamespaceKey, Long> advanced = cluster.log().read(view -> advancedSince(backup, view));
     List<RestoreHistory.Bound> bounds =
         ownBounds.stream()
-            .map(key -> new RestoreHistory.Bound(patternOf(key), advanced.getOrDefault(key, 0L)))
+            .map(
+                key ->
+                    new RestoreHistory.Bound(
+                        NamespacePattern.of(key), advanced.getOrDefault(key, 0L)))
             .toList();
     ownBounds.forEach(advanced::remove);
     long values = advanced.values().stream().max(Long::compare).orElse(0L);
-    Restoration restoration = restoration(cluster, values, bounds, holds);
+    Restoration restoration = restoration(cluster, values, bounds, holds, noHolds);
 
     Store store = cluster.emptyStore();
     try {
@@ -105,7 +112,7 @@ final class Backups {
       store.close();
       throw e;
     }
-    cluster.ledger.restore(backup.ledger());
+    cluster.ledger.restore(backup.ledger(), noHolds);
     cluster.tenants.restore(backup.tenants());
     cluster.clock.set(restoration.cutoff().millis());
     cluster.replaceBy(store);
@@ -121,7 +128,7 @@ final class Backups {
 
   /** Restores the present state in place, and discards the result. */
   void checkRestores(Cluster cluster) {
-    Restoration restoration = restoration(cluster, 3, List.of(), List.of());
+    Restoration restoration = restoration(cluster, 3, List.of(), List.of(), List.of());
     try {
       cluster
           .log()
@@ -146,15 +153,12 @@ final class Backups {
     }
   }
 
-  static NamespacePattern patternOf(NamespaceKey key) {
-    return NamespacePattern.parse(key.tenant() + "/" + key.name()).orElseThrow();
-  }
-
   private Restoration restoration(
       Cluster cluster,
       long values,
       List<RestoreHistory.Bound> bounds,
-      List<NamespacePattern> holds) {
+      List<NamespacePattern> holds,
+      List<NamespacePattern> noHolds) {
     long epoch = cluster.log().read(View::cluster).epoch() + 1;
     return new Restoration(
         new UUID(0, epoch).toString(),
@@ -162,7 +166,7 @@ final class Backups {
         INCARNATIONS_MAX,
         new Cutoff(cluster.clock.latestMillis(), 0),
         Cluster.ROOT,
-        new NamespaceBounds(bounds, holds, cluster.log().read(this::longestEarly)));
+        new NamespaceBounds(bounds, holds, noHolds, cluster.log().read(this::longestEarly)));
   }
 
   private Path write(Cluster cluster, String name) {

@@ -1,5 +1,6 @@
 package io.tidemark.node.random;
 
+import io.tidemark.core.namespace.NamespacePattern;
 import io.tidemark.core.value.NamespaceKey;
 import io.tidemark.core.value.NamespaceName;
 import io.tidemark.core.value.TenantId;
@@ -110,5 +111,14 @@ final class Dice {
   /** Returns how far a document's date is from now. */
   Duration dateOffset() {
     return Duration.ofHours(pick(0, 0, 0, 0, -1, 1, -24, 24, -24 * 35, 24 * 35, -24 * 370));
+  }
+
+  /** Returns a pattern for one namespace, one tenant or everything. */
+  NamespacePattern pattern() {
+    NamespaceKey key = namespace();
+    return pick(
+        NamespacePattern.of(key),
+        NamespacePattern.parse("*", key.tenant()).orElseThrow(),
+        NamespacePattern.ALL);
   }
 }

@@ -1,6 +1,7 @@
 package io.tidemark.node.random;
 
 import io.tidemark.core.namespace.Kind;
+import io.tidemark.core.namespace.NamespacePattern;
 import io.tidemark.core.namespace.NamespaceRecord;
 import io.tidemark.core.namespace.NamespaceRule;
 import io.tidemark.core.value.NamespaceKey;
@@ -11,6 +12,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /**
  * What the cluster has told its clients.
@@ -19,7 +21,8 @@ import java.util.Optional;
  *   <li>A text has one owner. The texts of a sequence are compared within its tenant and name,
  *       through deletions and rule changes. Those of other kinds are compared across the cluster,
  *       if kind and form are equal.
- *   <li>A ref has one number, until its retention ends or a restore loses it.
+ *   <li>A ref has one number, until its retention ends or a restore loses it. A lost ref gets no
+ *       other number while the restore holds its namespace.
  *   <li>A text that a restore has lost is never issued again under the same rule. Under another
  *       rule it may be, because no backup shows what the operator failed to re-create.
  * </ol>
@@ -71,6 +74,7 @@ final class Ledger {
 
   private final Map<List<Object>, Claim> claims = new LinkedHashMap<>();
   private final Map<Ref, Binding> refs = new LinkedHashMap<>();
+  private final Map<Ref, String> heldRefs = new HashMap<>();
   private Cancellations cancellations = new Cancellations();
 
   /**
@@ -121,7 +125,7 @@ final class Ledger {
     if (!hasOwner) {
       put(namespace, id, owner, Status.ACKNOWLEDGED);
       if (!owner.ref().isEmpty()) {
-        bind(new Ref(namespace.key(), owner.ref()), id, sinceMillis);
+        rebind(new Ref(namespace.key(), owner.ref()), id, sinceMillis);
       }
     }
   }
@@ -137,7 +141,7 @@ final class Ledger {
     Owner named = new Owner(ref, owner.transaction(), owner.request());
     claims.put(
         key(namespace, id), new Claim(known.namespace(), known.rule(), id, named, known.status()));
-    bind(new Ref(namespace.key(), ref), id, 0);
+    rebind(new Ref(namespace.key(), ref), id, 0);
   }
 
   /** Records an ID that the cluster has promised not to issue. */
@@ -148,7 +152,23 @@ final class Ledger {
     }
   }
 
+  /** An import is the operator's word on a lost ref. */
+  private void rebind(Ref ref, String id, long sinceMillis) {
+    heldRefs.remove(ref);
+    bind(ref, id, sinceMillis);
+  }
+
+  /** Notes that the operator accepts new numbers for the lost refs of these namespaces. */
+  void resumed(Predicate<NamespaceKey> namespaces) {
+    heldRefs.keySet().removeIf(ref -> namespaces.test(ref.namespace()));
+  }
+
   void bind(Ref ref, String id, long sinceMillis) {
+    if (heldRefs.containsKey(ref)) {
+      throw new Violation(
+          ONE_NUMBER,
+          "%s had %s before the restore, and has %s".formatted(ref, heldRefs.get(ref), id));
+    }
     Binding known = refs.get(ref);
     if (known != null && !known.id().equals(id) && !known.mayHaveExpired()) {
       throw new Violation(ONE_NUMBER, "%s has %s and %s".formatted(ref, known.id(), id));
@@ -212,7 +232,10 @@ final class Ledger {
   }
 
   /** Goes back to a backup. What was claimed since is lost. */
-  void restore(Copy backup) {
+  void restore(Copy backup, List<NamespacePattern> noHolds) {
+    refs.forEach((ref, binding) -> heldRefs.put(ref, binding.id()));
+    heldRefs.keySet().removeAll(backup.refs().keySet());
+    resumed(key -> noHolds.stream().anyMatch(noHold -> noHold.matches(key)));
     claims.replaceAll(
         (key, claim) -> {
           Claim then = backup.claims().get(key);

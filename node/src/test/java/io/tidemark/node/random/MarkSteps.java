@@ -3,8 +3,10 @@ package io.tidemark.node.random;
 import io.tidemark.core.namespace.NamespaceRecord;
 import io.tidemark.core.namespace.SequenceRule;
 import io.tidemark.core.register.ImportRow;
+import io.tidemark.core.restore.RestoreCommand.ResumeMatching;
 import io.tidemark.core.value.DocumentId;
 import io.tidemark.core.value.NamespaceKey;
+import io.tidemark.core.value.TenantId;
 import io.tidemark.node.namespace.mark.MarkService;
 import io.tidemark.node.register.document.DocumentService;
 import io.tidemark.node.register.gap.GapSelection;
@@ -285,11 +287,13 @@ final class MarkSteps {
     NamespaceKey key = dice.namespace();
     return client -> {
       NamespaceRecord namespace = client.cluster().namespace(key).orElse(null);
-      if (namespace == null || !namespace.isGapless()) {
+      if (namespace == null) {
         return;
       }
       MarkService marks = client.node().marks;
-      List<String> after = new ArrayList<>(lastLostIds(client.ledger(), namespace));
+      List<String> after =
+          new ArrayList<>(
+              namespace.isGapless() ? lastLostIds(client.ledger(), namespace) : List.of());
       after.removeIf(
           id ->
               Result.attempt(
@@ -303,8 +307,28 @@ final class MarkSteps {
               key.tenant(),
               "resume %s after %s".formatted(key.name(), after),
               context -> marks.resume(context, key.name(), after, false))
-          .ifPresent(_ -> client.ledger().forgetLostUnderOtherRules(namespace));
+          .ifPresent(
+              _ -> {
+                client.ledger().resumed(key::equals);
+                if (namespace.isGapless()) {
+                  client.ledger().forgetLostUnderOtherRules(namespace);
+                }
+              });
     };
+  }
+
+  /** Ends holds by pattern. No lost ID may come again, although the operator names none. */
+  static Step resumeMatching(Dice dice) {
+    ResumeMatching command = new ResumeMatching(dice.pattern(), dice.percent(50));
+    boolean dryRun = dice.percent(15);
+    return client ->
+        client
+            .send(
+                TenantId.DEFAULT,
+                command + (dryRun ? " as a dry run" : ""),
+                context -> client.node().marks.resumeMatching(context, command, dryRun))
+            .filter(_ -> !dryRun)
+            .ifPresent(_ -> client.ledger().resumed(command.pattern()::matches));
   }
 
   private static List<String> lastLostIds(Ledger ledger, NamespaceRecord namespace) {

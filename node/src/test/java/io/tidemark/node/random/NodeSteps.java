@@ -135,16 +135,13 @@ final class NodeSteps {
 
   static Step restore(Dice dice) {
     List<NamespaceKey> ownBounds = dice.percent(30) ? List.of(dice.namespace()) : List.of();
-    List<NamespacePattern> holds =
-        dice.percent(50)
-            ? List.of(
-                dice.pick(
-                    Backups.patternOf(dice.namespace()),
-                    NamespacePattern.parse("*/*").orElseThrow()))
-            : List.of();
+    List<NamespacePattern> holds = dice.percent(40) ? List.of(dice.pattern()) : List.of();
+    List<NamespacePattern> noHolds =
+        dice.percent(50) ? List.of(dice.pick(dice.pattern(), NamespacePattern.ALL)) : List.of();
     return client -> {
-      client.note("restore the backup, holding " + holds);
-      Restoration done = client.cluster().backups.restore(client.cluster(), ownBounds, holds);
+      client.note("restore the backup, holding %s but not %s".formatted(holds, noHolds));
+      Restoration done =
+          client.cluster().backups.restore(client.cluster(), ownBounds, holds, noHolds);
       client.note(
           "  (raised by %d and %s, early at most %d ms)"
               .formatted(

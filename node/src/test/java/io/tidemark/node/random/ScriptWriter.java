@@ -505,8 +505,12 @@ final class ScriptWriter {
     }
     add(List.of(MarkSteps::importKnown), dice.below(3));
     add(dice.pick(SUBJECTS), dice.below(3));
-    if (dice.percent(85)) {
+    add(ISSUING, dice.below(3));
+    if (dice.percent(70)) {
       steps.add(MarkSteps.resume(dice));
+    }
+    if (dice.percent(70)) {
+      steps.add(MarkSteps.resumeMatching(dice));
     }
     add(ISSUING, 2);
   }

@@ -10,6 +10,7 @@ import io.tidemark.core.line.LineCommand;
 import io.tidemark.core.line.SkipRules;
 import io.tidemark.core.namespace.NamespaceRecord;
 import io.tidemark.core.namespace.NamespaceRules;
+import io.tidemark.core.namespace.RefHold;
 import io.tidemark.core.state.EntryIdempotencyRecords;
 import io.tidemark.core.state.HistoryLimits;
 import io.tidemark.core.state.IdempotencyIndex;
@@ -146,19 +147,26 @@ public final class IdempotencyRules {
           "%d IDs are not within 1..%d"
               .formatted(command.ids().size(), IdempotentCommand.KeepIds.IDS_MAX));
     }
+    Rejected refusal = refusalToKeep(transition, envelope.tenant(), command);
+    return refusal != null ? refusal : new IdempotentOutcome.IdsKept(command.ids());
+  }
+
+  private static @Nullable Rejected refusalToKeep(
+      Transition transition, TenantId tenant, IdempotentCommand.KeepIds command) {
+    RefHold hold = RefHold.of(transition.view());
     NamespaceName name = command.namespace();
-    if (name != null) {
-      NamespaceRecord namespace = NamespaceRules.live(transition, envelope.tenant(), name);
-      if (namespace == null) {
-        return NamespaceRules.notFound(name);
-      }
-      if (namespace.generation() != command.generation()) {
-        return Rejected.of(
+    if (name == null) {
+      return hold.refusalWithoutNamespace(tenant);
+    }
+    NamespaceRecord namespace = NamespaceRules.live(transition, tenant, name);
+    if (namespace == null) {
+      return NamespaceRules.notFound(name);
+    }
+    return namespace.generation() == command.generation()
+        ? hold.refusal(namespace)
+        : Rejected.of(
             RejectionReason.STALE_GENERATION,
             "namespace %s is at generation %d, not %d"
                 .formatted(name, namespace.generation(), command.generation()));
-      }
-    }
-    return new IdempotentOutcome.IdsKept(command.ids());
   }
 }

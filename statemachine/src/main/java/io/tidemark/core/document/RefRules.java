@@ -11,6 +11,7 @@ import io.tidemark.core.line.LineRules;
 import io.tidemark.core.namespace.ClosedBooks;
 import io.tidemark.core.namespace.NamespaceRecord;
 import io.tidemark.core.namespace.NamespaceRules;
+import io.tidemark.core.namespace.RefHold;
 import io.tidemark.core.state.Transition;
 import io.tidemark.core.value.DocumentDetails;
 import io.tidemark.core.value.DocumentId;
@@ -54,6 +55,7 @@ final class RefRules {
     Rejected refusal =
         refusal(
             transition,
+            namespace,
             command.ref(),
             reservation.countMin() == 1 && reservation.countWanted() == 1);
     if (refusal == null) {
@@ -90,7 +92,7 @@ final class RefRules {
     if (known != null) {
       return replay(namespace, known, command.corrects());
     }
-    Rejected refusal = refusal(transition, command.ref(), true);
+    Rejected refusal = refusal(transition, namespace, command.ref(), true);
     if (refusal == null) {
       refusal = Corrections.refusalOfNew(transition.view(), key.tenant(), command.corrects(), 1);
     }
@@ -124,9 +126,10 @@ final class RefRules {
    */
   static Outcome reserveByKey(
       Transition transition, Envelope envelope, LineCommand.ReserveRange command) {
-    Outcome outcome = LineRules.reserveForOne(transition, envelope, command);
     NamespaceRecord namespace =
         NamespaceRules.live(transition, envelope.tenant(), command.namespace());
+    Rejected held = namespace == null ? null : RefHold.of(transition.view()).refusal(namespace);
+    Outcome outcome = held != null ? held : LineRules.reserveForOne(transition, envelope, command);
     if (!(outcome instanceof LineOutcome.RangeReserved reserved)
         || namespace == null
         || !namespace.isGapless()
@@ -217,12 +220,15 @@ final class RefRules {
                 .formatted(namespace.name(), corrects.id()));
   }
 
-  private static @Nullable Rejected refusal(Transition transition, String ref, boolean hasOneId) {
-    return ref.isEmpty() || ref.length() > IdempotentCommand.BindRef.REF_LENGTH_MAX || !hasOneId
-        ? Rejected.of(
-            RejectionReason.BAD_COMMAND,
-            "a document has one number, and a name of 1..255 characters")
-        : RefRecords.noRoom(transition);
+  private static @Nullable Rejected refusal(
+      Transition transition, NamespaceRecord namespace, String ref, boolean hasOneId) {
+    if (ref.isEmpty() || ref.length() > IdempotentCommand.BindRef.REF_LENGTH_MAX || !hasOneId) {
+      return Rejected.of(
+          RejectionReason.BAD_COMMAND,
+          "a document has one number, and a name of 1..255 characters");
+    }
+    Rejected held = RefHold.of(transition.view()).refusal(namespace);
+    return held != null ? held : RefRecords.noRoom(transition);
   }
 
   private static RefRecord recordOf(

@@ -15,9 +15,9 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A value of a gapless sequence that another system, or the cluster before a restore, has issued.
- * It can be recorded only if this cluster never issued it and never will: if it is at or above the
- * mark, which then rises past it, or in a span that the mark skipped, which is then split.
+ * A value of a sequence that another system, or the cluster before a restore, has issued. It can be
+ * recorded only if this cluster never issued it and never will: if it is at or above the mark,
+ * which then rises past it, or in a span that the mark skipped, which is then split.
  *
  * @param period the period's start and end according to the proposer's time zone data
  */
@@ -79,6 +79,22 @@ public record ForeignValue(
         || line == null
         || value >= line.highWaterMark()
         || SkippedSpans.containing(view, key, value) != null;
+  }
+
+  /**
+   * Returns whether the value's line is missing and may have been deleted. Starting it again could
+   * reopen its period without its mark.
+   */
+  public boolean mayHaveLostItsLine(View view, NamespaceRecord namespace, long nowMillis) {
+    SequenceRule rule = namespace.sequenceAt(namespace.templateVersion());
+    if (namespace.isGapless() || !rule.resets()) {
+      return false;
+    }
+    LineKey key = Lines.key(view, namespace, details.series(), label);
+    long deletableMillis =
+        nowMillis - rule.periods().lateMillis() - NamespaceRules.DELETABLE_AFTER_MILLIS;
+    return (key == null || view.table(LineRecord.TABLE).get(key) == null)
+        && period.endMillis() <= Math.max(deletableMillis, namespace.pastUse().closedMillis());
   }
 
   /** Returns whether recording the value would leave too few for the open transactions. */

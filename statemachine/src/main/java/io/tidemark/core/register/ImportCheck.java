@@ -11,6 +11,7 @@ import io.tidemark.core.line.LineKey;
 import io.tidemark.core.line.Lines;
 import io.tidemark.core.namespace.ClosedBooks;
 import io.tidemark.core.namespace.NamespaceRecord;
+import io.tidemark.core.namespace.RefHold;
 import io.tidemark.core.namespace.RestoreHistory;
 import io.tidemark.core.state.ClusterRecord;
 import io.tidemark.core.state.View;
@@ -63,8 +64,9 @@ public final class ImportCheck {
   }
 
   /** Returns a rejection if nothing can be imported into the namespace, or null. */
-  public static @Nullable Rejected refusal(NamespaceRecord namespace) {
+  public static @Nullable Rejected refusal(View view, NamespaceRecord namespace) {
     return namespace.isGapless()
+            || (namespace.rule().sequence() != null && RefHold.of(view).holds(namespace))
         ? null
         : Rejected.of(
             RejectionReason.WRONG_KIND,
@@ -79,8 +81,8 @@ public final class ImportCheck {
   }
 
   /**
-   * Checks each row on its own against the state of a gapless sequence. The caller must check that
-   * the rows don't contradict one another.
+   * Checks each row on its own against the state of a sequence. The caller must check that the rows
+   * don't contradict one another.
    */
   public static Findings faults(
       View view, NamespaceRecord namespace, RegisterCommand.Import command) {
@@ -192,6 +194,10 @@ public final class ImportCheck {
 
   private Verdict ofFree(ImportRow row) {
     ForeignValue number = row.number();
+    if (number.mayHaveLostItsLine(view, namespace, nowMillis)) {
+      return new Verdict.Conflict(
+          "id", "is of a period that ended too long ago to be on record; remove the row");
+    }
     String restricted = number.restrictedIn(namespace, Math.max(0, row.epoch()));
     // The lost cluster may have had a laxer rule, and what it issued must be recorded anyway.
     if (restricted != null && !RestoreHistory.isHeld(view, namespace)) {

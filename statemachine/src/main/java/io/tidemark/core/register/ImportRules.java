@@ -74,7 +74,7 @@ final class ImportRules {
       refusal =
           rows > RegisterCommand.Import.ROWS_MAX
               ? RegisterRules.tooMany()
-              : ImportCheck.refusal(namespace());
+              : ImportCheck.refusal(transition.view(), namespace());
     }
     for (int i = 0; refusal == null && i < rows; i++) {
       refusal = importRow(i);

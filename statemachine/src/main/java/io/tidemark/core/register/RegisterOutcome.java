@@ -21,6 +21,6 @@ public sealed interface RegisterOutcome extends Outcome {
   /** The document is cancelled, or the gap explained. If it was already, this is a replay. */
   record Amended(boolean replayed) implements RegisterOutcome {}
 
-  /** The namespace is not held. */
+  /** The namespace, or those that match a pattern, are not held. */
   record Resumed(boolean wasHeld) implements RegisterOutcome {}
 }

@@ -18,6 +18,7 @@ import io.tidemark.core.line.LineRules;
 import io.tidemark.core.line.Lines;
 import io.tidemark.core.line.SkipRules;
 import io.tidemark.core.line.SkippedSpans;
+import io.tidemark.core.namespace.NamespacePattern;
 import io.tidemark.core.namespace.NamespaceRecord;
 import io.tidemark.core.namespace.NamespaceRules;
 import io.tidemark.core.namespace.RestoreHistory;
@@ -124,7 +125,7 @@ public final class RegisterRules {
       return tooMany();
     }
     if (!RestoreHistory.isHeld(transition.view(), namespace)) {
-      return new RegisterOutcome.Resumed(false);
+      return resumeRefs(transition, envelope, namespace);
     }
     long step = namespace.sequenceAt(namespace.templateVersion()).step();
     for (ForeignValue mark : command.marks()) {
@@ -154,8 +155,31 @@ public final class RegisterRules {
         ResumeRecord.TABLE,
         namespace.key(),
         ResumeRecord.of(transition.view(), namespace.key()).and(transition.cluster().epoch()));
-    List<EventText> marks =
-        command.marks().stream()
+    return resumed(transition, envelope, namespace, command.marks());
+  }
+
+  /**
+   * Ends the hold on refs. That leaves no {@link ResumeRecord}, which would vouch for the last IDs
+   * if the namespace became gapless.
+   */
+  private static Outcome resumeRefs(
+      Transition transition, Envelope envelope, NamespaceRecord namespace) {
+    RestoreHistory history = RestoreHistory.of(transition.view());
+    if (!history.refHold().holds(namespace)) {
+      return new RegisterOutcome.Resumed(false);
+    }
+    NamespacePattern pattern = NamespacePattern.of(namespace.key());
+    Rejected full = history.withRefsResumed(pattern).store(transition, pattern);
+    return full != null ? full : resumed(transition, envelope, namespace, List.of());
+  }
+
+  private static Outcome resumed(
+      Transition transition,
+      Envelope envelope,
+      NamespaceRecord namespace,
+      List<ForeignValue> marks) {
+    List<EventText> lines =
+        marks.stream()
             .map(
                 mark ->
                     new EventText()
@@ -168,7 +192,7 @@ public final class RegisterRules {
         EventRules.actor(transition, envelope),
         "namespace.resumed",
         namespace.name().value(),
-        new EventText().put("lines", marks));
+        new EventText().put("lines", lines));
     return new RegisterOutcome.Resumed(true);
   }
 

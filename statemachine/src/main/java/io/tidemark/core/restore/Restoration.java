@@ -49,6 +49,7 @@ import org.jspecify.annotations.Nullable;
  *   <li>No snowflake gets a timestamp that may have been in a window of the original cluster.
  *   <li>All keys are deleted ({@link AccessRestoration}), and open transactions wait for a manual
  *       decision ({@link TransactionRestoration}).
+ *   <li>Requests that the original cluster may have answered are held: see {@link RestoreHistory}.
  *   <li>Skipped values are recorded as gaps, with their cause.
  *   <li>The secret and the lineage are kept, and with them the permutations. Different ones could
  *       map a new value to an old ID.
@@ -87,21 +88,29 @@ public record Restoration(
   }
 
   /**
-   * The exceptions for single namespaces. With any, the new cluster is at feature level 6.
+   * What differs between namespaces. With anything, the new cluster is at least at feature level 6.
    *
    * @param bounds replace {@code valuesMax} for the namespaces that they match
-   * @param holds the gapless sequences that skip nothing, and issue nothing until they are resumed
+   * @param holds the gapless sequences that are held although {@code noHolds} matches them
+   * @param noHolds the namespaces that continue without a hold. Unless that is all of them, the new
+   *     cluster is at feature level 13
    * @param earlyMillisMax the longest {@code early} of a namespace that was created, or first used,
    *     after the backup
    */
   public record NamespaceBounds(
-      List<RestoreHistory.Bound> bounds, List<NamespacePattern> holds, long earlyMillisMax) {
+      List<RestoreHistory.Bound> bounds,
+      List<NamespacePattern> holds,
+      List<NamespacePattern> noHolds,
+      long earlyMillisMax) {
 
-    public static final NamespaceBounds NONE = new NamespaceBounds(List.of(), List.of(), 0);
+    /** Raises every sequence alike, and holds nothing. */
+    public static final NamespaceBounds NONE =
+        new NamespaceBounds(List.of(), List.of(), List.of(NamespacePattern.ALL), 0);
 
     public NamespaceBounds {
       bounds = List.copyOf(bounds);
       holds = List.copyOf(holds);
+      noHolds = List.copyOf(noHolds);
     }
   }
 
@@ -137,7 +146,8 @@ public record Restoration(
                 cluster.nextNamespaceNumber(),
                 namespaces.earlyMillisMax(),
                 namespaces.bounds(),
-                namespaces.holds()));
+                namespaces.holds(),
+                namespaces.noHolds()));
   }
 
   /**
@@ -220,6 +230,9 @@ public record Restoration(
     }
     if (byNamespace && !backup.floor().equals(EpochFloor.NONE)) {
       level = Math.max(level, FeatureLevel.LOST_LINE_STARTS);
+    }
+    if (!namespaces.noHolds().equals(NamespaceBounds.NONE.noHolds())) {
+      level = Math.max(level, FeatureLevel.DEFAULT_HOLDS);
     }
     ClusterRecord restored = restored(backup, floor, backup.rows() + unused.size() + begun, level);
     Transition transition = new Transition(restored, tables);

@@ -4,6 +4,7 @@ import io.tidemark.core.command.Envelope;
 import io.tidemark.core.command.Outcome;
 import io.tidemark.core.command.Outcome.Rejected;
 import io.tidemark.core.command.RejectionReason;
+import io.tidemark.core.namespace.RefHold;
 import io.tidemark.core.state.OneRow;
 import io.tidemark.core.state.Transition;
 import io.tidemark.core.transaction.TransactionCommand.Wanted;
@@ -55,6 +56,11 @@ final class EarlyVoids {
       if (command.attempt() != TransactionAttempts.NONE) {
         // That attempt's row has been deleted, and a later attempt would not be the caller's.
         return TransactionRules.unknown(key);
+      }
+      // The cluster before a restore may have committed it.
+      Rejected held = RefHold.of(transition.view()).refusalWithoutNamespace(key.tenant());
+      if (held != null) {
+        return held;
       }
       TransactionEnds.expireOverdue(transition, TransactionEnds.COUNT_MAX);
       if (TransactionLimits.isFull(transition)) {

@@ -17,6 +17,7 @@ import io.tidemark.core.line.Lines;
 import io.tidemark.core.line.ReservedCapacity;
 import io.tidemark.core.namespace.NamespaceRecord;
 import io.tidemark.core.namespace.NamespaceRules;
+import io.tidemark.core.namespace.RefHold;
 import io.tidemark.core.state.Transition;
 import io.tidemark.core.transaction.TransactionCommand.Place;
 import io.tidemark.core.transaction.TransactionCommand.Wanted;
@@ -53,6 +54,10 @@ final class TransactionItems {
     NamespaceRecord namespace = NamespaceRules.live(transition, key.tenant(), wanted.namespace());
     if (namespace == null) {
       return NamespaceRules.notFound(wanted.namespace());
+    }
+    Rejected held = RefHold.of(transition.view()).refusal(namespace);
+    if (held != null) {
+      return held;
     }
     TransactionItem item = TransactionItem.of(namespace, wanted);
     Place place = wanted.place();

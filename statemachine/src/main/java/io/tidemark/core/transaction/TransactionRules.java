@@ -8,6 +8,7 @@ import io.tidemark.core.compensation.Compensation;
 import io.tidemark.core.compensation.CompensationRules;
 import io.tidemark.core.line.GapLimit;
 import io.tidemark.core.line.GapRecord;
+import io.tidemark.core.namespace.RefHold;
 import io.tidemark.core.state.HistoryLimits;
 import io.tidemark.core.state.Transition;
 import io.tidemark.core.transaction.TransactionCommand.Place;
@@ -145,6 +146,10 @@ public final class TransactionRules {
     if (!command.isWithinBounds()) {
       return Rejected.of(
           RejectionReason.BAD_COMMAND, "a field of the transaction is out of bounds");
+    }
+    Rejected held = RefHold.of(transition.view()).refusalWithoutNamespace(key.tenant());
+    if (held != null && command.wanted().isEmpty()) {
+      return held;
     }
     TransactionEnds.expireOverdue(transition, TransactionEnds.COUNT_MAX);
     if (!command.compensations().isEmpty()) {

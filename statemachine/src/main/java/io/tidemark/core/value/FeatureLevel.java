@@ -249,6 +249,9 @@ public final class FeatureLevel {
   /** Enables enforcing access in a restored cluster whose backup has keys but doesn't need them. */
   public static final int ENFORCED_RESTORES = 13;
 
+  /** Enables a restore's holds on all namespaces, and resuming them by pattern. */
+  public static final int DEFAULT_HOLDS = 13;
+
   /** The highest level that this version supports. */
   public static final int LATEST = 13;
 

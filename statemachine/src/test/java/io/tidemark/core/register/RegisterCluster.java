@@ -223,6 +223,20 @@ final class RegisterCluster {
 
   void restore(
       long valuesMax, long earlyMillisMax, List<RestoreHistory.Bound> bounds, String... holds) {
+    List<NamespacePattern> held = Stream.of(holds).map(RegisterCluster::pattern).toList();
+    restore(
+        valuesMax,
+        new NamespaceBounds(bounds, held, List.of(NamespacePattern.ALL), earlyMillisMax),
+        FeatureLevel.LATEST);
+  }
+
+  /** Restores as the command does by default. The node stays at the restored level. */
+  void restoreHoldingAllBut(long valuesMax, String... noHolds) {
+    List<NamespacePattern> exempt = Stream.of(noHolds).map(RegisterCluster::pattern).toList();
+    restore(valuesMax, new NamespaceBounds(List.of(), List.of(), exempt, 0), FeatureLevel.GENESIS);
+  }
+
+  void restore(long valuesMax, NamespaceBounds namespaces, int level) {
     store = new MemoryStore();
     SnapshotFile.load(backup, store);
     Restoration restoration =
@@ -232,10 +246,9 @@ final class RegisterCluster {
             10,
             new Cutoff(nowMillis, 0),
             null,
-            new NamespaceBounds(
-                bounds, Stream.of(holds).map(RegisterCluster::pattern).toList(), earlyMillisMax));
+            namespaces);
     store.writeOnly(restoration::applyTo);
-    start(FeatureLevel.LATEST);
+    start(level);
   }
 
   static NamespacePattern pattern(String text) {

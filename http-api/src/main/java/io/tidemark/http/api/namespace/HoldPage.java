@@ -9,11 +9,17 @@ import org.jspecify.annotations.Nullable;
  *
  * @param name the namespace
  * @param held whether the namespace refuses to issue IDs until it is resumed
+ * @param refsHeld whether it issues plain IDs, but refuses new refs, idempotency keys and
+ *     transactions
  * @param lines what resuming will assume; empty if the namespace is not held
  * @param nextPageToken null on the last page
  */
 public record HoldPage(
-    String name, boolean held, List<LineEnd> lines, @Nullable String nextPageToken)
+    String name,
+    boolean held,
+    boolean refsHeld,
+    List<LineEnd> lines,
+    @Nullable String nextPageToken)
     implements Page<LineEnd> {
 
   @Override

@@ -177,7 +177,11 @@ final class MarksResource {
     MarkService.Hold hold =
         marks().hold(exchange.context(), namespace, limit, Optional.ofNullable(pageToken));
     return new HoldPage(
-        name, hold.held(), LineEnd.of(hold.lines()), hold.nextPageToken().orElse(null));
+        name,
+        hold.held(),
+        hold.refsHeld(),
+        LineEnd.of(hold.lines()),
+        hold.nextPageToken().orElse(null));
   }
 
   /** Resume a namespace that a restore put on hold. */
@@ -190,6 +194,7 @@ final class MarksResource {
     Code.TRANSACTIONS_OPEN,
     Code.WRONG_KIND,
     Code.RULE_INVALID,
+    Code.LIMIT_REACHED,
     Code.UNKNOWN_FEATURE
   })
   @Irreversible("the hold can't be put back, and the counters never move back")

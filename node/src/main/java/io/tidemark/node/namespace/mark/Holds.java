@@ -5,6 +5,7 @@ import io.tidemark.core.line.LineKey;
 import io.tidemark.core.line.LineRecord;
 import io.tidemark.core.line.Lines;
 import io.tidemark.core.namespace.NamespaceRecord;
+import io.tidemark.core.namespace.RefHold;
 import io.tidemark.core.namespace.RestoreHistory;
 import io.tidemark.core.register.RegisterCommand;
 import io.tidemark.core.register.RegisterOutcome;
@@ -32,7 +33,7 @@ record Holds(ClusterState state, LineEnds ends) {
           NamespaceRecord namespace = StoredNamespaces.require(view, context.tenant(), name);
           return RestoreHistory.isHeld(view, namespace)
               ? ends.page(view, namespace, limit, pageToken)
-              : new Hold(false, List.of(), Optional.empty());
+              : new Hold(false, RefHold.of(view).holds(namespace), List.of(), Optional.empty());
         });
   }
 

@@ -88,6 +88,17 @@ public final class LineEnds {
         nextId);
   }
 
+  /** Returns the next ID of a sequence's newest line; null if it has none, or one per series. */
+  @Nullable String nextId(View view, NamespaceRecord namespace) {
+    List<PeriodLabel> periods = Lines.periods(view, namespace, "");
+    if (periods.isEmpty()) {
+      return null;
+    }
+    LineKey key = new LineKey(namespace.tenant(), namespace.number(), periods.getLast());
+    LineRecord line = Objects.requireNonNull(view.table(LineRecord.TABLE).get(key));
+    return printing.nextId(view, namespace, "", key.label(), line.highWaterMark());
+  }
+
   /** Returns one page of the lines of a held namespace. */
   MarkService.Hold page(
       View view, NamespaceRecord namespace, int limit, Optional<String> pageToken) {
@@ -123,6 +134,7 @@ public final class LineEnds {
     List<Line> found = lines.found();
     return new MarkService.Hold(
         true,
+        false,
         found.stream()
             .limit(limit)
             .map(line -> at(view, namespace, line.series(), line.key(), line.mark()))

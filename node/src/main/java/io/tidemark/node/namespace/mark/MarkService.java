@@ -15,6 +15,7 @@ import io.tidemark.core.namespace.SequenceMode;
 import io.tidemark.core.namespace.SequenceRule;
 import io.tidemark.core.register.RegisterCommand;
 import io.tidemark.core.register.RegisterOutcome;
+import io.tidemark.core.restore.RestoreCommand.ResumeMatching;
 import io.tidemark.core.state.View;
 import io.tidemark.core.value.FeatureLevel;
 import io.tidemark.core.value.FieldFault;
@@ -71,6 +72,7 @@ public final class MarkService {
   private final SequencePrinting printing;
   private final LineEnds ends;
   private final Holds holds;
+  private final PatternResumes patterns;
 
   public MarkService(
       ClientCommands commands,
@@ -89,6 +91,7 @@ public final class MarkService {
     this.printing = printing;
     this.ends = new LineEnds(printing);
     this.holds = new Holds(state, ends);
+    this.patterns = new PatternResumes(commands, state, ends);
   }
 
   /**
@@ -415,6 +418,16 @@ public final class MarkService {
         command -> move(context, command, RegisterOutcome.Resumed.class));
   }
 
+  /**
+   * Ends the holds of the namespaces that match a pattern.
+   *
+   * @param dryRun whether to only report what would happen
+   */
+  public PatternResumes.Sequences resumeMatching(
+      RequestContext context, ResumeMatching command, boolean dryRun) {
+    return patterns.resume(context, command, dryRun);
+  }
+
   /** Commits a change, and waits until the members have applied it and dropped their ranges. */
   private <O extends Outcome> O move(RequestContext context, Command command, Class<O> expected) {
     var committed = commands.untilDecided(context, command, expected);
@@ -475,8 +488,10 @@ public final class MarkService {
   /**
    * The state of a hold.
    *
+   * @param refsHeld whether it issues plain IDs, but refuses new refs, keys and transactions
    * @param lines one page of the lines; empty if the namespace is not held
    * @param nextPageToken empty on the last page
    */
-  public record Hold(boolean held, List<LineEnd> lines, Optional<String> nextPageToken) {}
+  public record Hold(
+      boolean held, boolean refsHeld, List<LineEnd> lines, Optional<String> nextPageToken) {}
 }

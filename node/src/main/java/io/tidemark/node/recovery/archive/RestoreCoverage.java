@@ -2,12 +2,15 @@ package io.tidemark.node.recovery.archive;
 
 import io.tidemark.core.access.DeletedTenant;
 import io.tidemark.core.incarnation.IncarnationRecord;
+import io.tidemark.core.line.BoundSkip;
 import io.tidemark.core.line.LineKey;
 import io.tidemark.core.line.LineRecord;
 import io.tidemark.core.line.Lines;
 import io.tidemark.core.line.SeriesRecord;
+import io.tidemark.core.namespace.NamespacePattern;
 import io.tidemark.core.namespace.NamespaceRecord;
 import io.tidemark.core.namespace.RestoreHistory;
+import io.tidemark.core.namespace.SequenceRule;
 import io.tidemark.core.state.View;
 import io.tidemark.core.value.PeriodLabel;
 import io.tidemark.core.value.TimeWindow;
@@ -67,7 +70,8 @@ public final class RestoreCoverage {
 
   /**
    * Returns {@link Long#MAX_VALUE} for a line that issues nothing. A missing namespace counts as
-   * recreated with the same rule.
+   * recreated with the same rule. One that is held only by default counts as resumed in bulk, which
+   * relies on the bound.
    */
   private static long nextValue(View view, Owner owner, PeriodLabel label, TimeWindow period) {
     NamespaceRecord former = owner.namespace();
@@ -84,17 +88,24 @@ public final class RestoreCoverage {
               former.rule(),
               NamespaceRecord.PastUse.NONE);
     }
-    if (namespace.rule().sequence() == null || RestoreHistory.isHeld(view, namespace)) {
+    SequenceRule rule = namespace.rule().sequence();
+    RestoreHistory history = RestoreHistory.of(view);
+    if (rule == null
+        || (RestoreHistory.isHeld(view, namespace) && history.namesInHold(namespace.key()))) {
       return Long.MAX_VALUE;
     }
+    RestoreHistory resumed =
+        history.with(
+            new RestoreHistory.Skip(view.cluster().epoch(), NamespacePattern.of(namespace.key())));
     LineKey key = Lines.key(view, namespace, owner.series(), label);
     LineRecord line = key == null ? null : view.table(LineRecord.TABLE).get(key);
     if (line != null) {
-      return line.highWaterMark();
+      return rule.skip(
+          line.highWaterMark(), BoundSkip.between(view, namespace, history, resumed).values());
     }
     boolean closed =
         !label.equals(PeriodLabel.NONE) && period.endMillis() <= namespace.pastUse().closedMillis();
-    return closed ? Long.MAX_VALUE : Lines.firstValue(view, namespace, label, period);
+    return closed ? Long.MAX_VALUE : resumed.firstValue(view, namespace, label, period);
   }
 
   /** Returns the namespaces and series by the numbers that their lines have. */

@@ -1,17 +1,21 @@
 package io.tidemark.node.recovery.restore;
 
 import io.tidemark.core.access.DeletedTenant;
+import io.tidemark.core.line.BoundSkip;
+import io.tidemark.core.line.LineRecord;
+import io.tidemark.core.line.SeriesRecord;
 import io.tidemark.core.namespace.NamespacePattern;
 import io.tidemark.core.namespace.NamespaceRecord;
 import io.tidemark.core.namespace.RestoreHistory;
 import io.tidemark.core.namespace.ResumeRecord;
 import io.tidemark.core.namespace.SequenceRule;
+import io.tidemark.core.namespace.UnusedSequences;
+import io.tidemark.core.restore.Restoration.NamespaceBounds;
 import io.tidemark.core.state.OneRow;
 import io.tidemark.core.state.TableId;
 import io.tidemark.core.state.Tables;
 import io.tidemark.core.state.View;
 import io.tidemark.core.value.NamespaceKey;
-import io.tidemark.core.value.TenantId;
 import io.tidemark.store.MemoryStore;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -19,6 +23,7 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 
@@ -26,6 +31,8 @@ import java.util.function.Consumer;
  * What a restore will do to the sequences in the backup. Namespaces are named as in patterns.
  *
  * @param held the namespaces that will be on hold, including those that an earlier restore held
+ * @param refsHeld whether any other namespace will refuse new refs
+ * @param usedUp the sequences whose last values the bound takes
  * @param raised how many values each namespace with its own bound skips
  * @param unused the sequences whose rule could still change after the backup
  * @param deleted the sequences that are deleted, or whose tenant is
@@ -33,6 +40,8 @@ import java.util.function.Consumer;
  */
 public record RestoreForecast(
     List<String> held,
+    boolean refsHeld,
+    List<NamespaceKey> usedUp,
     Map<String, Long> raised,
     List<String> unused,
     Set<String> deleted,
@@ -40,9 +49,16 @@ public record RestoreForecast(
 
   /** The tables of the backup that a forecast needs. */
   public static final Set<TableId<?, ?>> TABLES =
-      Set.of(NamespaceRecord.TABLE, RestoreHistory.TABLE, ResumeRecord.TABLE, DeletedTenant.TABLE);
+      Set.of(
+          NamespaceRecord.TABLE,
+          LineRecord.TABLE,
+          SeriesRecord.TABLE,
+          UnusedSequences.TABLE,
+          RestoreHistory.TABLE,
+          ResumeRecord.TABLE,
+          DeletedTenant.TABLE);
 
-  /** A warning is due if a restore skips more than one in this many values of a gapless line. */
+  /** A warning is due if a restore skips more than one in this many values of a line. */
   private static final int SHARE = 10;
 
   /**
@@ -62,20 +78,22 @@ public record RestoreForecast(
   }
 
   private static RestoreForecast compute(RestorePlan plan, Tables tables) {
+    RestoreHistory before = RestoreHistory.of(tables);
     RestoreHistory history = plan.restoration().history(tables);
-    RestoreHistory.Restore restore = history.restores().getLast();
     tables.table(RestoreHistory.TABLE).put(OneRow.KEY, history);
-    List<NamespaceRecord> sequences = sequences(tables);
     List<String> held = new ArrayList<>();
+    List<NamespaceKey> usedUp = new ArrayList<>();
     Map<String, Long> raised = new LinkedHashMap<>();
     List<String> unused = new ArrayList<>();
     List<String> warnings = new ArrayList<>();
     Set<String> deleted = new HashSet<>();
-    List<String> gaps = new ArrayList<>();
+    List<NamespaceRecord> namespaces = namespaces(tables);
+    List<NamespaceRecord> sequences =
+        namespaces.stream().filter(namespace -> namespace.rule().sequence() != null).toList();
     for (NamespaceRecord stored : sequences) {
       NamespaceRecord namespace = stored.restored();
       NamespaceKey key = namespace.key();
-      String name = nameOf(key);
+      String name = NamespacePattern.of(key).toString();
       if (stored.deleted()) {
         deleted.add(name);
       } else if (!stored.isFrozen()) {
@@ -85,42 +103,70 @@ public record RestoreForecast(
         held.add(name);
         continue;
       }
-      long skipped = history.skippedBy(restore, tables, namespace);
+      BoundSkip skip = BoundSkip.between(tables, namespace, before, history);
       if (plan.namespaces().bounds().stream().anyMatch(bound -> bound.pattern().matches(key))) {
-        raised.put(name, skipped);
+        raised.put(name, skip.values());
       }
-      String shown = marked(name, stored.deleted());
-      SequenceRule rule = namespace.sequenceAt(namespace.templateVersion()).bounded();
-      long values = rule.remainingFrom(rule.start());
-      if (namespace.isGapless() && skipped > values / SHARE) {
-        warnings.add(
-            "the restore uses up %d of the %d values of each line of the gapless sequence %s; to continue it without a gap, restore with --hold %s, or give it a lower bound with --raise-namespace %s=N"
-                .formatted(Math.min(skipped, values), values, shown, name, name));
-      } else if (namespace.isGapless() && skipped > 0) {
-        gaps.add("%s by %d".formatted(shown, skipped));
-      } else if (!namespace.isGapless()
-          && plan.namespaces().holds().stream().anyMatch(hold -> hold.matches(key))) {
-        warnings.add(
-            "--hold matches %s, which is not gapless and can't be held; it is raised by %d values"
-                .formatted(shown, skipped));
+      if (skip.usesUp(tables, plan.cutoff().millis())) {
+        usedUp.add(key);
+      } else {
+        warningOf(skip, name).ifPresent(warnings::add);
       }
     }
-    if (!gaps.isEmpty()) {
-      warnings.add(
-          "the restore raises these gapless sequences, which leaves a permanent gap: %s. To continue them without one, empty the data directory before any node starts, and restore with --hold NAME for each"
-              .formatted(String.join(", ", gaps)));
-    }
-    plan.namespaces()
-        .bounds()
-        .forEach(
-            bound -> warnIfUnmatched("--raise-namespace", bound.pattern(), sequences, warnings));
-    plan.namespaces().holds().forEach(hold -> warnIfUnmatched("--hold", hold, sequences, warnings));
+    warnings.addAll(warningsOfPatterns(plan.namespaces(), namespaces, sequences, history));
     return new RestoreForecast(
         List.copyOf(held),
+        history.refHold().isInForce(),
+        List.copyOf(usedUp),
         Collections.unmodifiableMap(raised),
         List.copyOf(unused),
         Set.copyOf(deleted),
         List.copyOf(warnings));
+  }
+
+  private static Optional<String> warningOf(BoundSkip skip, String name) {
+    NamespaceRecord sequence = skip.sequence();
+    String shown = marked(name, sequence.deleted());
+    if (sequence.isGapless() && skip.values() > 0) {
+      return Optional.of(
+          "the gapless sequence %s gets a permanent gap of %d values; to continue without one, restore with --hold %s"
+              .formatted(shown, skip.values(), name));
+    }
+    SequenceRule rule = sequence.sequenceAt(sequence.templateVersion()).bounded();
+    long values = rule.remainingFrom(rule.start());
+    return skip.values() > values / SHARE
+        ? Optional.of(
+            "the restore skips %d of the %d values of each line of %s; if it advanced less, give it a lower bound with --raise-namespace %s=N"
+                .formatted(Math.min(skip.values(), values), values, shown, name))
+        : Optional.empty();
+  }
+
+  private static List<String> warningsOfPatterns(
+      NamespaceBounds options,
+      List<NamespaceRecord> namespaces,
+      List<NamespaceRecord> sequences,
+      RestoreHistory history) {
+    List<String> warnings = new ArrayList<>();
+    for (RestoreHistory.Bound bound : options.bounds()) {
+      unmatched("--raise-namespace", bound.pattern(), "sequence", sequences)
+          .ifPresent(warnings::add);
+    }
+    for (NamespacePattern noHold : options.noHolds()) {
+      unmatched("--no-hold", noHold, "namespace", namespaces).ifPresent(warnings::add);
+    }
+    for (NamespacePattern hold : options.holds()) {
+      unmatched("--hold", hold, "namespace", namespaces).ifPresent(warnings::add);
+    }
+    for (NamespaceRecord namespace : namespaces) {
+      if (!namespace.isGapless()
+          && !history.refHold().holds(namespace.restored())
+          && options.holds().contains(NamespacePattern.of(namespace.key()))) {
+        warnings.add(
+            "--hold %s has no effect, because that is not a gapless sequence; to hold its refs, narrow --no-hold"
+                .formatted(NamespacePattern.of(namespace.key())));
+      }
+    }
+    return warnings;
   }
 
   /** Returns a sequence's name for people to read, with a note if the sequence is deleted. */
@@ -128,45 +174,32 @@ public record RestoreForecast(
     return marked(name, deleted.contains(name));
   }
 
+  /** Like {@link #describe(String)}. */
+  public String describe(NamespaceKey key) {
+    return describe(NamespacePattern.of(key).toString());
+  }
+
   private static String marked(String name, boolean deleted) {
     return deleted ? name + " (deleted)" : name;
   }
 
-  /** Returns the sequences that a restore can hold. */
-  public static List<String> gaplessIn(View view) {
-    return sequences(view).stream()
-        .filter(NamespaceRecord::isGapless)
-        .map(namespace -> nameOf(namespace.key()))
-        .toList();
-  }
-
-  private static String nameOf(NamespaceKey key) {
-    return key.tenant().equals(TenantId.DEFAULT)
-        ? key.name().value()
-        : key.tenant().value() + "/" + key.name().value();
-  }
-
   /**
-   * Returns the sequences that can issue again. A deleted one comes back with its raised mark,
+   * Returns the namespaces that can issue again. A deleted one comes back with its raised mark,
    * unless its tenant is being purged.
    */
-  private static List<NamespaceRecord> sequences(View view) {
-    List<NamespaceRecord> sequences = new ArrayList<>();
-    view.table(NamespaceRecord.TABLE)
-        .scanAll((_, namespace) -> namespace.rule().sequence() == null || sequences.add(namespace));
-    sequences.removeIf(namespace -> DeletedTenant.isPermanent(view, namespace.tenant()));
-    return sequences;
+  private static List<NamespaceRecord> namespaces(View view) {
+    List<NamespaceRecord> namespaces = new ArrayList<>();
+    view.table(NamespaceRecord.TABLE).scanAll((_, namespace) -> namespaces.add(namespace));
+    namespaces.removeIf(namespace -> DeletedTenant.isPermanent(view, namespace.tenant()));
+    return namespaces;
   }
 
-  private static void warnIfUnmatched(
-      String option,
-      NamespacePattern pattern,
-      List<NamespaceRecord> sequences,
-      List<String> warnings) {
-    if (sequences.stream().noneMatch(namespace -> pattern.matches(namespace.key()))) {
-      warnings.add(
-          "%s %s matches no sequence in the backup, so it only applies to one that you create later; check the spelling, and write TENANT/NAME for a tenant other than the default; the option has no effect on other kinds, such as uuid7"
-              .formatted(option, pattern));
-    }
+  private static Optional<String> unmatched(
+      String option, NamespacePattern pattern, String noun, List<NamespaceRecord> candidates) {
+    return candidates.stream().anyMatch(namespace -> pattern.matches(namespace.key()))
+        ? Optional.empty()
+        : Optional.of(
+            "%s %s matches no %s in the backup, so it only applies to one that you create later; check the spelling, and write TENANT/NAME for a tenant other than the default"
+                .formatted(option, pattern, noun));
   }
 }

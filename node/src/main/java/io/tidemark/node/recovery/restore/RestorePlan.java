@@ -14,6 +14,7 @@ import io.tidemark.node.config.HostPort;
 import io.tidemark.snapshot.SnapshotContent;
 import java.time.Instant;
 import java.util.Collections;
+import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -58,11 +59,13 @@ public record RestorePlan(
     namespaces =
         new NamespaceBounds(
             namespaces.bounds().stream().distinct().sorted(comparing(RestorePlan::text)).toList(),
-            namespaces.holds().stream()
-                .distinct()
-                .sorted(comparing(NamespacePattern::toString))
-                .toList(),
+            sorted(namespaces.holds()),
+            sorted(namespaces.noHolds()),
             namespaces.earlyMillisMax());
+  }
+
+  private static List<NamespacePattern> sorted(List<NamespacePattern> patterns) {
+    return patterns.stream().distinct().sorted(comparing(NamespacePattern::toString)).toList();
   }
 
   /** Returns how many values a line can have reserved at this rate since the backup. */
@@ -85,7 +88,7 @@ public record RestorePlan(
   @Override
   public String canonicalText() {
     long earlyMillis = namespaces.earlyMillisMax();
-    return "tidemark restore 3\n%s\n%s\n%d\n%d\n%d\n%d\n"
+    return "tidemark restore 4\n%s\n%s\n%d\n%d\n%d\n%d\n"
             .formatted(
                 backup.summary().checksum(),
                 peers,
@@ -100,6 +103,9 @@ public record RestorePlan(
             .collect(Collectors.joining())
         + namespaces.holds().stream()
             .map(hold -> "hold " + hold + "\n")
+            .collect(Collectors.joining())
+        + namespaces.noHolds().stream()
+            .map(noHold -> "no hold " + noHold + "\n")
             .collect(Collectors.joining());
   }
 

@@ -115,7 +115,7 @@ public final class ImportService {
   private Batch read(
       View view, RequestContext context, NamespaceName name, List<Row> rows, Mode mode) {
     NamespaceRecord namespace = StoredNamespaces.require(view, context.tenant(), name);
-    Outcome.Rejected refusal = ImportCheck.refusal(namespace);
+    Outcome.Rejected refusal = ImportCheck.refusal(view, namespace);
     if (refusal != null) {
       throw ProblemException.of(refusal);
     }

@@ -16,6 +16,7 @@ import io.tidemark.core.namespace.RestoreHistory;
 import io.tidemark.core.namespace.SequenceMode;
 import io.tidemark.core.namespace.SequenceRule;
 import io.tidemark.core.namespace.SequenceRule.RangeSize;
+import io.tidemark.core.restore.RestoreCommand.ResumeMatching;
 import io.tidemark.core.state.EpochFloor;
 import io.tidemark.core.state.OneRow;
 import io.tidemark.core.state.Store;
@@ -71,7 +72,14 @@ final class MarkServiceTest {
   private void hold() {
     RestoreHistory.Restore restore =
         new RestoreHistory.Restore(
-            1, 0, 0, 0, 0, List.of(), List.of(NamespacePattern.parse("invoices").orElseThrow()));
+            1,
+            100,
+            0,
+            0,
+            0,
+            List.of(),
+            List.of(NamespacePattern.parse("invoices").orElseThrow()),
+            List.of(NamespacePattern.ALL));
     node.log
         .store()
         .writeOnly(
@@ -79,6 +87,23 @@ final class MarkServiceTest {
                 tables
                     .table(RestoreHistory.TABLE)
                     .put(OneRow.KEY, new RestoreHistory(EpochFloor.NONE, List.of(restore))));
+  }
+
+  @Test
+  void aResumeByPatternReportsTheGaplessSequencesAndItsDryRunChangesNothing() {
+    put("INV-{seq:4}", Reset.NONE);
+    continueAfter("INV-0008");
+    hold();
+    ResumeMatching refsOnly = new ResumeMatching(NamespacePattern.ALL, false);
+    ResumeMatching skipping = new ResumeMatching(NamespacePattern.ALL, true);
+    var raised = List.of(new PatternResumes.Sequence("invoices", false, 100, "INV-0109"));
+
+    assertEquals(raised, marks.resumeMatching(CONTEXT, skipping, true).listed());
+    assertEquals(
+        List.of(new PatternResumes.Sequence("invoices", true, 0, null)),
+        marks.resumeMatching(CONTEXT, refsOnly, false).listed());
+    assertEquals(raised, marks.resumeMatching(CONTEXT, skipping, false).listed());
+    assertEquals(0, marks.resumeMatching(CONTEXT, skipping, false).count());
   }
 
   private Moved continueAfter(String id) {
@@ -200,7 +225,7 @@ final class MarkServiceTest {
         continueAfter(ids.getLast());
       }
     }
-    assertEquals(new Hold(false, List.of(), Optional.empty()), page(100, Optional.empty()));
+    assertEquals(new Hold(false, false, List.of(), Optional.empty()), page(100, Optional.empty()));
     hold();
     for (int limit = 1; limit <= 7; limit++) {
       List<String> listed = new ArrayList<>();
@@ -283,7 +308,10 @@ final class MarkServiceTest {
     assertEquals(lines, marks.resume(CONTEXT, NAME, List.of("INV-11"), true));
     assertEquals(
         new Hold(
-            true, List.of(new LineEnd(null, null, "INV-0008", 9, "INV-0009")), Optional.empty()),
+            true,
+            false,
+            List.of(new LineEnd(null, null, "INV-0008", 9, "INV-0009")),
+            Optional.empty()),
         page(100, Optional.empty()));
 
     assertEquals(lines, marks.resume(CONTEXT, NAME, List.of("INV-11"), false));

@@ -229,7 +229,8 @@ final class SearchServiceTest {
             1,
             0,
             List.of(),
-            List.of(NamespacePattern.parse("held").orElseThrow()));
+            List.of(NamespacePattern.parse("held").orElseThrow()),
+            List.of(NamespacePattern.ALL));
     node.log
         .store()
         .writeOnly(

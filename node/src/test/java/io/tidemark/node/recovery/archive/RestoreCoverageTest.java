@@ -68,6 +68,7 @@ final class RestoreCoverageTest {
         new NamespaceBounds(
             List.of(),
             held ? List.of(NamespacePattern.parse("invoices").orElseThrow()) : List.of(),
+            List.of(NamespacePattern.ALL),
             0);
     restored.writeOnly(
         new Restoration(

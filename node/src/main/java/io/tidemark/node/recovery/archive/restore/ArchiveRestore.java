@@ -13,7 +13,6 @@ import io.tidemark.crypto.MissingKeyException;
 import io.tidemark.files.DurableFiles;
 import io.tidemark.node.recovery.archive.restore.Chain.Tail;
 import io.tidemark.node.recovery.archive.restore.ReplayReport.Exactness;
-import io.tidemark.node.recovery.restore.RestoreForecast;
 import io.tidemark.node.support.objectstore.ObjectStore;
 import io.tidemark.snapshot.LogicalBackup;
 import io.tidemark.snapshot.Progress;
@@ -310,7 +309,6 @@ public final class ArchiveRestore {
         tail.isFence() ? tail.number() : null,
         master == null ? null : master.id(),
         Duration.ofMillis(Math.max(0, listedMillis - writtenMillis)),
-        replay.replica().read(RestoreForecast::gaplessIn),
         replay.warnings());
   }
 

@@ -15,7 +15,6 @@ import org.jspecify.annotations.Nullable;
  * @param fence the number of the fence at the archive's end; null if it has none
  * @param masterKeyId null unless the cluster is encrypted
  * @param age how long ago the last replayed segment was written, when the archive was listed
- * @param gapless the names of the gapless sequences
  * @param warnings the damage that the replay got around, and what the bound must allow for
  */
 public record ReplayReport(
@@ -27,7 +26,6 @@ public record ReplayReport(
     @Nullable Long fence,
     @Nullable String masterKeyId,
     Duration age,
-    List<String> gapless,
     List<String> warnings) {
 
   /** Whether the archive has everything that the cluster acknowledged, and why it may not. */
@@ -43,7 +41,6 @@ public record ReplayReport(
   }
 
   public ReplayReport {
-    gapless = List.copyOf(gapless);
     warnings = List.copyOf(warnings);
   }
 }
