@@ -499,13 +499,15 @@ final class ScriptWriter {
       steps.add(NodeSteps.backup(dice));
     }
     mixed();
+    List<Step> retried = List.of(IssueSteps.byRef(dice), IssueSteps.byRef(dice));
+    steps.addAll(retried);
     steps.add(NodeSteps.restore(dice));
     if (dice.percent(70)) {
       steps.add(RuleSteps.putLostRule(dice));
     }
     add(List.of(MarkSteps::importKnown), dice.below(3));
     add(dice.pick(SUBJECTS), dice.below(3));
-    add(ISSUING, dice.below(3));
+    steps.addAll(retried);
     if (dice.percent(70)) {
       steps.add(MarkSteps.resume(dice));
     }
