@@ -195,7 +195,7 @@ async function create() {
           session.caller?.root && currentTenant() === 'default' ? [...TENANT_ROLES, ...CLUSTER_ROLES] : TENANT_ROLES,
       },
       { name: 'namespaces', label: 'Namespaces', placeholder: 'all', hint: 'Such as: invoices, shop.*' },
-      { name: 'expires_in', label: 'Expires in', placeholder: 'never, or such as 90d' },
+      { name: 'expires_in', label: 'Expires in', placeholder: 'with your key, or such as 90d' },
     ],
     confirm: 'Create key',
     request: ({ description, role, namespaces, expires_in }) => ({

@@ -66,7 +66,7 @@ final class ApiKeyCreateCommand implements Callable<Integer> {
   @Option(
       names = "--expires-in",
       paramLabel = "TIME",
-      description = "How long the key is valid, such as 90d or 12h (default: no expiry).")
+      description = "How long the key is valid, such as 90d or 12h (default: as long as yours).")
   private @Nullable String expiresIn;
 
   @Option(
@@ -74,14 +74,15 @@ final class ApiKeyCreateCommand implements Callable<Integer> {
       split = ",",
       paramLabel = "NETWORK",
       description =
-          "Accept the key only from these addresses or networks, such as 10.1.0.0/16. Behind a"
-              + " proxy, the nodes need --trusted-proxies, or they check the proxy's address.")
+          "Accept the key only from these addresses or networks, such as 10.1.0.0/16 (default:"
+              + " those of yours). Behind a proxy, the nodes need --trusted-proxies, or they check"
+              + " the proxy's address.")
   private List<String> networks = List.of();
 
   @Option(
       names = "--ids-per-second",
       paramLabel = "N",
-      description = "The key's rate limit in IDs per second, per node (default: no limit).")
+      description = "The key's rate limit in IDs per second, per node (default: that of yours).")
   private @Nullable Long idsPerSecond;
 
   @Option(

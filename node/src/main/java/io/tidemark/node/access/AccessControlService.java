@@ -12,6 +12,8 @@ import io.tidemark.core.access.AccessOutcome;
 import io.tidemark.core.access.AccessRecord;
 import io.tidemark.core.access.ApiKeyRecord;
 import io.tidemark.core.access.KeyOfTenant;
+import io.tidemark.core.access.Restrictions;
+import io.tidemark.core.access.Restrictions.Handout;
 import io.tidemark.core.archive.ArchiveRecord;
 import io.tidemark.core.state.View;
 import io.tidemark.core.value.ClusterSecret;
@@ -98,6 +100,10 @@ public final class AccessControlService {
 
   /** Sets the access mode, which decides what happens to unauthorized requests. */
   public Changed<AccessMode> setMode(RequestContext context, AccessMode mode) {
+    if (mode != AccessMode.ENFORCE
+        && state.ungated().read(AccessRecord::of).mode() == AccessMode.ENFORCE) {
+      handoutsOf(context).requireWithinOwn(Restrictions.NONE, Handout.OPEN_ACCESS);
+    }
     var committed =
         commands.untilDecided(
             context, new AccessCommand.SetAccessMode(mode), AccessOutcome.AccessSet.class);
@@ -130,7 +136,7 @@ public final class AccessControlService {
   }
 
   /**
-   * Creates an API key.
+   * Creates an API key. It inherits each limit of the caller's key that is omitted here.
    *
    * @param networks the addresses or CIDR blocks from which the key is valid; empty for any
    * @param idsPerSecond the key's rate limit on each node; 0 for unlimited
@@ -145,9 +151,7 @@ public final class AccessControlService {
       Optional<Duration> life) {
     GrantCheck.requireAllowed(context.tenant(), grants, state.featureLevel());
     ApiKeyText key = keyGenerator().generate();
-    return storeKey(
-        context,
-        key,
+    var asked =
         new AccessCommand.CreateKey(
             key.id(),
             key.hash(),
@@ -155,24 +159,22 @@ public final class AccessControlService {
             grants,
             networks,
             idsPerSecond,
-            life.map(Duration::toMillis).orElse(0L)));
+            life.map(Duration::toMillis).orElse(0L));
+    return storeKey(context, key, handoutsOf(context).restricted(asked, wall.millis()));
   }
 
   /** Gives a key a new secret. The previous secret stays valid during the overlap. */
   public Issued rotateKey(RequestContext context, AccessKeyId id, Duration overlap) {
-    state
-        .findLocal(ApiKeyRecord.TABLE, id)
-        .filter(stored -> stored.tenant().equals(context.tenant()))
-        .ifPresent(
-            stored ->
-                GrantCheck.requireAllowed(
-                    stored.tenant(), stored.terms().grants(), state.featureLevel()));
+    ApiKeyRecord stored = state.ungated().read(view -> key(view, context.tenant(), id));
+    GrantCheck.requireAllowed(stored.tenant(), stored.terms().grants(), state.featureLevel());
+    handoutsOf(context).requireWithinOwn(Restrictions.of(stored), Handout.NEW_SECRET);
     ApiKeyText key = ApiKeyGenerator.secretFor(id, random);
     return storeKey(context, key, new AccessCommand.RotateKey(id, key.hash(), overlap.toMillis()));
   }
 
   /** Revokes a key immediately and permanently. */
   public Changed<AccessKeyId> revokeKey(RequestContext context, AccessKeyId id) {
+    handoutsOf(context).requireCurrentSecret();
     var committed =
         commands.untilDecided(
             context, new AccessCommand.RevokeKey(id), AccessOutcome.ApiKeyRevoked.class);
@@ -270,6 +272,10 @@ public final class AccessControlService {
   private static boolean needsArchiving(View view) {
     ArchiveRecord archive = ArchiveRecord.of(view);
     return archive != null && archive.isGated();
+  }
+
+  private HandoutCheck handoutsOf(RequestContext context) {
+    return new HandoutCheck(state, context.caller());
   }
 
   private ApiKeyGenerator keyGenerator() {

@@ -192,7 +192,8 @@ final class Authenticator {
     }
     long millis = state.replicatedMillis();
     if (stored != null && stored.accepts(key.hash(), millis)) {
-      return cache(text, holder(stored, stored.endOf(key.hash()), now));
+      boolean isFormer = !stored.secrets().current().isSame(key.hash());
+      return cache(text, holder(stored, stored.endOf(key.hash()), isFormer, now));
     }
     boolean open = isOpen(now) && mayBeOfDefault(stored);
     if (stored != null && !stored.isLive(millis)) {
@@ -233,7 +234,7 @@ final class Authenticator {
         ApiKeyRecord stored = state.key(token.key());
         long endMillis = stored == null ? 0 : token.endOf(stored);
         if (stored != null && state.replicatedMillis() < endMillis) {
-          yield cache(text, holder(stored, endMillis, now));
+          yield cache(text, holder(stored, endMillis, /* temporary= */ true, now));
         }
         yield certain && (stored != null || state.isAbsent(token.key()))
             ? cache(
@@ -273,7 +274,7 @@ final class Authenticator {
         0);
   }
 
-  private Cached holder(ApiKeyRecord stored, long endMillis, Settings now) {
+  private Cached holder(ApiKeyRecord stored, long endMillis, boolean temporary, Settings now) {
     TenantRecord tenant = state.tenant(stored.tenant());
     if (tenant == null) {
       return invalid(now, false, "the tenant of key %s was deleted".formatted(stored.id()));
@@ -285,11 +286,9 @@ final class Authenticator {
         stored.terms().networks().stream()
             .flatMap(network -> Network.parse(network).stream())
             .toList();
-    return new Cached(
-        caller(Principal.of(stored.id()), stored.tenant(), stored.terms().grants(), allowance, now),
-        networks,
-        now.generation(),
-        0);
+    Caller caller =
+        caller(Principal.of(stored.id()), stored.tenant(), stored.terms().grants(), allowance, now);
+    return new Cached(temporary ? caller.asTemporary() : caller, networks, now.generation(), 0);
   }
 
   private static Caller caller(

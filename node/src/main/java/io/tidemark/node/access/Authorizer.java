@@ -3,6 +3,7 @@ package io.tidemark.node.access;
 import io.tidemark.access.AccessKeyId;
 import io.tidemark.access.AccessMode;
 import io.tidemark.access.Permission;
+import io.tidemark.core.access.ApiKeyRecord;
 import io.tidemark.core.access.TenantRecord;
 import io.tidemark.core.value.NamespaceName;
 import io.tidemark.core.value.TenantId;
@@ -13,6 +14,7 @@ import io.tidemark.node.access.quota.Quotas;
 import io.tidemark.node.service.Admission;
 import io.tidemark.node.service.request.Caller;
 import io.tidemark.node.service.request.Credential;
+import io.tidemark.node.service.request.IdQuota;
 import io.tidemark.node.service.request.Problem;
 import io.tidemark.node.service.request.Result;
 import java.time.InstantSource;
@@ -181,7 +183,13 @@ public final class Authorizer implements Admission {
         ? Result.failure(
             Problem.refused(
                 Problem.Code.TENANT_NOT_FOUND, "tenant %s does not exist".formatted(tenant)))
-        : Result.of(caller.in(tenant).with(allowances.of(target)));
+        : Result.of(caller.in(tenant).with(quotaIn(target, caller)));
+  }
+
+  /** A root key keeps its own rate limit in every tenant. */
+  private IdQuota quotaIn(TenantRecord tenant, Caller root) {
+    ApiKeyRecord key = root.principal().key().map(state::key).orElse(null);
+    return key == null ? allowances.of(tenant) : allowances.of(key, tenant);
   }
 
   @Override

@@ -1,6 +1,8 @@
 package io.tidemark.node.access;
 
 import io.tidemark.core.access.ClusterRoles;
+import io.tidemark.core.access.Restrictions;
+import io.tidemark.core.access.Restrictions.Handout;
 import io.tidemark.core.access.TenantRecord;
 import io.tidemark.core.access.TokenCommand;
 import io.tidemark.core.access.TokenIssuer;
@@ -71,6 +73,8 @@ public final class TokenIssuerService {
               "claims need feature level %d, the cluster is at %d; upgrade every member and finish the upgrade first"
                   .formatted(FeatureLevel.TOKEN_CLAIMS, current));
     }
+    new HandoutCheck(state, context.caller())
+        .requireWithinOwn(Restrictions.NONE, Handout.TOKEN_ISSUER);
     int level = tokens.featureLevel();
     GrantCheck.requireAllowed(context.tenant(), trusted.grants(), level);
     if (level < FeatureLevel.TOKEN_ISSUER_OVERLAP_CHECK) {
@@ -121,6 +125,7 @@ public final class TokenIssuerService {
 
   /** Stops trusting a token issuer. */
   public Changed<TokenIssuerName> delete(RequestContext context, TokenIssuerName name) {
+    new HandoutCheck(state, context.caller()).requireCurrentSecret();
     var committed =
         commands.untilDecided(
             context,

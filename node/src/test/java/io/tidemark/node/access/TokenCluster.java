@@ -38,7 +38,7 @@ import java.util.function.Function;
 /** A one-node cluster with enforced access, a root key and a token service. */
 final class TokenCluster {
 
-  final TestingNode node = new TestingNode();
+  final TestingNode node;
   final AtomicInteger linearizableReads = new AtomicInteger();
   final ApiKeyText root;
   final Authorizer authorizer;
@@ -55,6 +55,11 @@ final class TokenCluster {
   private final StoredAccess access = new StoredAccess(state, false);
 
   TokenCluster() {
+    this(new TestingNode());
+  }
+
+  TokenCluster(TestingNode only) {
+    node = only;
     node.outcomeOf(new IncarnationCommand.ReportClock());
     authorizer = authorizer();
     service = service(authorizer);

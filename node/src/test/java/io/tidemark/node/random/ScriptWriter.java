@@ -88,6 +88,8 @@ final class ScriptWriter {
           AdminSteps::createKey,
           AdminSteps::changeKey,
           AdminSteps::changeKey,
+          DelegationSteps::delegate,
+          DelegationSteps::delegate,
           AdminSteps::setAccessMode,
           _ -> AdminSteps.resetRootKey(),
           AdminSteps::erasePerson,

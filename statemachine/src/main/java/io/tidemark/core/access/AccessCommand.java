@@ -30,6 +30,7 @@ public sealed interface AccessCommand extends Command
 
   /**
    * Creates a key in the envelope's tenant. A root key always belongs to {@link TenantId#DEFAULT}.
+   * Where the command sets no limit, the key {@linkplain Restrictions#inheritedBy inherits} one.
    *
    * @param networks the networks from which the key is accepted; empty for any
    * @param idsPerSecond the rate limit on each node; 0 for unlimited

@@ -2,13 +2,13 @@ package io.tidemark.core.access;
 
 import io.tidemark.access.AccessKeyId;
 import io.tidemark.access.AccessMode;
-import io.tidemark.access.Grants;
 import io.tidemark.access.Permission;
 import io.tidemark.access.Principal;
 import io.tidemark.access.SecretHash;
 import io.tidemark.core.access.ApiKeyRecord.Lifetime;
 import io.tidemark.core.access.ApiKeyRecord.Secrets;
 import io.tidemark.core.access.ApiKeyRecord.Terms;
+import io.tidemark.core.access.Restrictions.Handout;
 import io.tidemark.core.command.Envelope;
 import io.tidemark.core.command.Outcome;
 import io.tidemark.core.command.Outcome.Rejected;
@@ -30,7 +30,8 @@ import org.jspecify.annotations.Nullable;
  *       enforcement.
  *   <li>The caller's key is checked again here, so a command that was in flight when the key was
  *       revoked has no effect.
- *   <li>A caller can only grant permissions that it has.
+ *   <li>A caller can only grant permissions that it has, and only within its {@link Restrictions}.
+ *       Revoking compares only permissions, so that any administrator can revoke a leaked key.
  *   <li>While access is enforced, at least one root key without an expiry exists.
  * </ol>
  */
@@ -53,16 +54,15 @@ public final class AccessRules {
           : Rejected.of(
               RejectionReason.BAD_COMMAND, "key %s exists already".formatted(command.id()));
     }
-    Grants own = grantsOf(transition, envelope);
-    Rejected denied = denied(own, envelope, Permission.KEYS);
+    Authority own = Authority.of(transition, envelope);
+    Rejected denied = own.denied(Permission.KEYS);
     if (denied != null) {
       return denied;
     }
-    if (!own.cover(command.grants())) {
+    if (!own.grants().cover(command.grants())) {
       return Rejected.of(
           RejectionReason.NOT_ALLOWED,
-          "%s can't grant permissions that it does not have"
-              .formatted(new Principal(envelope.principal())));
+          "%s can't grant permissions that it does not have".formatted(own.principal()));
     }
     Rejected misplaced = ClusterRoles.refusal(transition, envelope.tenant(), command.grants());
     if (misplaced != null) {
@@ -71,12 +71,18 @@ public final class AccessRules {
     if (!isWithinBounds(command)) {
       return Rejected.of(RejectionReason.BAD_COMMAND, "a field of the key is out of bounds");
     }
+    Restrictions granted =
+        own.restrictions().inheritedBy(command, transition.lifetimeStartMillis(envelope));
+    Rejected excessive = own.restrictions().refusal(granted, Handout.NEW_KEY);
+    if (excessive != null) {
+      return excessive;
+    }
     Terms terms =
         new Terms(
-            command.description(), command.grants(), command.networks(), command.idsPerSecond());
+            command.description(), command.grants(), granted.networks(), granted.idsPerSecond());
     return store(
         transition,
-        record(transition, envelope, command.id(), command.secret(), terms, command.lifeMillis()));
+        record(transition, envelope, command.id(), command.secret(), terms, granted.endMillis()));
   }
 
   public static Outcome rotate(
@@ -88,12 +94,12 @@ public final class AccessRules {
     if (stored.lastChange().isRetriedBy(envelope)) {
       return new AccessOutcome.ApiKeyStored(stored);
     }
-    Grants own = grantsOf(transition, envelope);
-    Rejected denied = denied(own, envelope, Permission.KEYS);
+    Authority own = Authority.of(transition, envelope);
+    Rejected denied = own.denied(Permission.KEYS);
     if (denied != null) {
       return denied;
     }
-    if (!own.cover(stored.terms().grants())) {
+    if (!own.grants().cover(stored.terms().grants())) {
       return Rejected.of(
           RejectionReason.NOT_ALLOWED,
           "key %s has permissions that yours lacks".formatted(command.id()));
@@ -101,6 +107,10 @@ public final class AccessRules {
     Rejected misplaced = ClusterRoles.refusal(transition, stored.tenant(), stored.terms().grants());
     if (misplaced != null) {
       return misplaced;
+    }
+    Rejected excessive = own.restrictions().refusal(Restrictions.of(stored), Handout.NEW_SECRET);
+    if (excessive != null) {
+      return excessive;
     }
     if (command.overlapMillis() < 0 || command.overlapMillis() > LIFE_MILLIS_MAX) {
       return Rejected.of(RejectionReason.BAD_COMMAND, "the overlap is out of bounds");
@@ -122,12 +132,12 @@ public final class AccessRules {
     if (stored == null) {
       return unknown(command.id());
     }
-    Grants own = grantsOf(transition, envelope);
-    Rejected denied = denied(own, envelope, Permission.KEYS);
+    Authority own = Authority.of(transition, envelope);
+    Rejected denied = own.denied(Permission.KEYS);
     if (denied != null) {
       return denied;
     }
-    if (!own.cover(stored.terms().grants())) {
+    if (!own.grants().cover(stored.terms().grants())) {
       return Rejected.of(
           RejectionReason.NOT_ALLOWED,
           "key %s has permissions that yours lacks".formatted(command.id()));
@@ -143,7 +153,8 @@ public final class AccessRules {
 
   public static Outcome setMode(
       Transition transition, Envelope envelope, AccessCommand.SetAccessMode command) {
-    Rejected denied = denied(grantsOf(transition, envelope), envelope, Permission.ROOT);
+    Authority own = Authority.of(transition, envelope);
+    Rejected denied = own.denied(Permission.ROOT);
     if (denied != null) {
       return denied;
     }
@@ -153,6 +164,10 @@ public final class AccessRules {
     }
     if (command.mode() == AccessMode.ENFORCE && !hasPermanentRoot(transition, access)) {
       return lastRoot();
+    }
+    Rejected excessive = own.restrictions().refusal(Restrictions.NONE, Handout.OPEN_ACCESS);
+    if (access.mode() == AccessMode.ENFORCE && excessive != null) {
+      return excessive;
     }
     return new AccessOutcome.AccessSet(put(transition, access.in(command.mode())));
   }
@@ -220,31 +235,7 @@ public final class AccessRules {
   /** Returns a rejection if the caller lacks the permission, or null. */
   public static @Nullable Rejected denied(
       Transition transition, Envelope envelope, Permission permission) {
-    return denied(grantsOf(transition, envelope), envelope, permission);
-  }
-
-  private static @Nullable Rejected denied(
-      Grants grants, Envelope envelope, Permission permission) {
-    return grants.allow(permission, null)
-        ? null
-        : Rejected.of(
-            RejectionReason.NOT_ALLOWED,
-            "this needs a key with permission %s; %s has none"
-                .formatted(permission.word(), new Principal(envelope.principal())));
-  }
-
-  /** Returns the current grants of the caller's key in the envelope's tenant. */
-  private static Grants grantsOf(Transition transition, Envelope envelope) {
-    ApiKeyRecord key =
-        new Principal(envelope.principal())
-            .key()
-            .map(id -> transition.view().table(ApiKeyRecord.TABLE).get(id))
-            .orElse(null);
-    return key != null
-            && key.isLive(transition.replicatedTimeMillis())
-            && (key.tenant().equals(envelope.tenant()) || key.terms().grants().isRoot())
-        ? key.terms().grants()
-        : Grants.NONE;
+    return Authority.of(transition, envelope).denied(permission);
   }
 
   /** Returns the key if it belongs to the envelope's tenant, or null. */
@@ -275,8 +266,7 @@ public final class AccessRules {
       AccessKeyId id,
       SecretHash secret,
       Terms terms,
-      long lifeMillis) {
-    long endMillis = lifeMillis == 0 ? 0 : transition.lifetimeStartMillis(envelope) + lifeMillis;
+      long endMillis) {
     return new ApiKeyRecord(
         id,
         terms.grants().isRoot() ? TenantId.DEFAULT : envelope.tenant(),

@@ -2,6 +2,7 @@ package io.tidemark.core.access;
 
 import io.tidemark.access.AccessKeyId;
 import io.tidemark.access.Permission;
+import io.tidemark.core.access.Restrictions.Handout;
 import io.tidemark.core.command.Envelope;
 import io.tidemark.core.command.Outcome;
 import io.tidemark.core.command.Outcome.Rejected;
@@ -56,9 +57,14 @@ public final class TokenRules {
 
   private static Outcome put(
       Transition transition, Envelope envelope, TokenCommand.PutTokenIssuer command) {
-    Rejected denied = AccessRules.denied(transition, envelope, Permission.ROOT);
+    Authority own = Authority.of(transition, envelope);
+    Rejected denied = own.denied(Permission.ROOT);
     if (denied != null) {
       return denied;
+    }
+    Rejected excessive = own.restrictions().refusal(Restrictions.NONE, Handout.TOKEN_ISSUER);
+    if (excessive != null) {
+      return excessive;
     }
     if (!command.trusted().isValid() || !TokenIssuerRecord.areValid(command.keys())) {
       return Rejected.of(RejectionReason.BAD_COMMAND, "a field of the issuer is out of bounds");

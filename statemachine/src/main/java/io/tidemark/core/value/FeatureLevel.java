@@ -252,6 +252,9 @@ public final class FeatureLevel {
   /** Enables a restore's holds on all namespaces, and resuming them by pattern. */
   public static final int DEFAULT_HOLDS = 13;
 
+  /** Enables passing a key's expiry, networks and rate on to the access that it hands out. */
+  public static final int INHERITED_RESTRICTIONS = 13;
+
   /** The highest level that this version supports. */
   public static final int LATEST = 13;
 

@@ -54,6 +54,7 @@ public record CallerIdentity(
         mode.word(),
         caller.grants().isRoot(),
         Stream.of(Permission.values())
+            .filter(each -> each != Permission.KEYS || !caller.temporary())
             .map(each -> new HeldPermission(each.word(), patterns(effective, each)))
             .filter(held -> !held.namespaces().isEmpty())
             .toList());

@@ -12,7 +12,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The request that creates an API key.
+ * The request that creates an API key. The new key can't have more than the caller's, and inherits
+ * its networks, rate limit and expiry where they are omitted.
  *
  * @param tenant the owning tenant; defaults to the caller's
  * @param description free-form text

@@ -18,6 +18,8 @@ import org.jspecify.annotations.Nullable;
  * @param from the client address; empty if it is not needed
  * @param quota the caller's ID quota
  * @param pending the credential, if authenticating it requires a quorum read; otherwise null
+ * @param temporary whether the credential only stands in for a key: one of its tokens, or its
+ *     previous secret during the overlap
  */
 public record Caller(
     Principal principal,
@@ -27,7 +29,8 @@ public record Caller(
     String fault,
     String from,
     IdQuota quota,
-    @Nullable Credential pending) {
+    @Nullable Credential pending,
+    boolean temporary) {
 
   /** A caller without credentials while access control is off. */
   public static final Caller ANYONE = named(TenantId.DEFAULT, "");
@@ -41,7 +44,7 @@ public record Caller(
       String fault,
       String from,
       IdQuota quota) {
-    this(principal, tenant, grants, open, fault, from, quota, null);
+    this(principal, tenant, grants, open, fault, from, quota, null, false);
   }
 
   /** Returns an unrestricted caller that has only a name. */
@@ -66,7 +69,8 @@ public record Caller(
         "",
         "",
         IdQuota.UNLIMITED,
-        credential);
+        credential,
+        false);
   }
 
   /** Returns a caller that proved read access to this node's data directory. */
@@ -104,21 +108,27 @@ public record Caller(
         fault,
         from,
         quota,
-        pending == null ? null : pending.in(other));
+        pending == null ? null : pending.in(other),
+        temporary);
   }
 
   /** Returns a copy that may do only what its grants allow, as if access were enforced. */
   public Caller enforced() {
-    return new Caller(principal, tenant, grants, false, fault, from, quota, pending);
+    return new Caller(principal, tenant, grants, false, fault, from, quota, pending, temporary);
   }
 
   /** Returns a copy with another quota. */
   public Caller with(IdQuota other) {
-    return new Caller(principal, tenant, grants, open, fault, from, other, pending);
+    return new Caller(principal, tenant, grants, open, fault, from, other, pending, temporary);
   }
 
   /** Returns a copy with the given client address. */
   public Caller at(String address) {
-    return new Caller(principal, tenant, grants, open, fault, address, quota);
+    return new Caller(principal, tenant, grants, open, fault, address, quota, null, temporary);
+  }
+
+  /** Returns a copy whose credential only stands in for its key. */
+  public Caller asTemporary() {
+    return new Caller(principal, tenant, grants, open, fault, from, quota, pending, true);
   }
 }

@@ -1,0 +1,113 @@
+package io.tidemark.node.random;
+
+import io.tidemark.access.AccessKeyId;
+import io.tidemark.access.Grant;
+import io.tidemark.access.Grants;
+import io.tidemark.access.Principal;
+import io.tidemark.access.Role;
+import io.tidemark.core.access.ApiKeyRecord;
+import io.tidemark.core.value.TenantId;
+import io.tidemark.node.access.AccessControlService.Issued;
+import io.tidemark.node.config.Network;
+import io.tidemark.node.service.request.RequestContext;
+import java.net.InetAddress;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/** Steps in which a restricted key creates and rotates others. No key has more than its maker. */
+final class DelegationSteps {
+
+  private static final List<List<String>> NETWORKS =
+      List.of(
+          List.of(),
+          List.of(),
+          List.of("10.0.0.0/8"),
+          List.of("10.1.0.0/16"),
+          List.of("10.1.2.3", "192.168.0.0/16"));
+
+  /** Addresses that tell those networks apart. */
+  private static final List<InetAddress> ADDRESSES =
+      Stream.of("10.1.2.3", "10.1.0.1", "10.2.0.1", "192.168.0.1", "172.16.0.1")
+          .map(InetAddress::ofLiteral)
+          .toList();
+
+  private record Wanted(Role role, List<String> networks, long idsPerSecond, long minutes) {
+
+    static Wanted of(Dice dice, Role role) {
+      return new Wanted(role, dice.pick(NETWORKS), dice.pick(0, 0, 5, 9), dice.pick(0, 0, 5, 90));
+    }
+
+    Issued create(Client client, RequestContext context) {
+      Grants grants = new Grants(List.of(new Grant(role)));
+      Optional<Duration> life = Optional.of(Duration.ofMinutes(minutes)).filter(_ -> minutes > 0);
+      return client.node().access.createKey(context, "", grants, networks, idsPerSecond, life);
+    }
+  }
+
+  private DelegationSteps() {}
+
+  /** Creates a key, which then creates another, and rotates any. */
+  static Step delegate(Dice dice) {
+    TenantId tenant = dice.tenant();
+    Wanted first = Wanted.of(dice, dice.pick(Role.ADMIN, Role.ADMIN, Role.ROOT));
+    Wanted second = Wanted.of(dice, dice.pick(Role.ADMIN, Role.ISSUER, Role.ROOT));
+    int choice = dice.below(100);
+    return client ->
+        client
+            .send(tenant, "create key " + first, context -> first.create(client, context))
+            .map(Issued::record)
+            .ifPresent(
+                maker -> {
+                  sendAs(maker, client, "create key " + second, by -> second.create(client, by));
+                  rotateAs(maker, client, choice);
+                });
+  }
+
+  private static void rotateAs(ApiKeyRecord maker, Client client, int choice) {
+    List<AccessKeyId> ids =
+        List.copyOf(
+            client.cluster().log().read(view -> Backups.rows(view, ApiKeyRecord.TABLE)).keySet());
+    if (!ids.isEmpty()) {
+      AccessKeyId id = ids.get(choice % ids.size());
+      sendAs(
+          maker,
+          client,
+          "rotate key " + id,
+          by -> client.node().access.rotateKey(by, id, Duration.ofDays(1)));
+    }
+  }
+
+  private static void sendAs(
+      ApiKeyRecord maker, Client client, String text, Function<RequestContext, Issued> request) {
+    RequestContext context =
+        client.context(maker.tenant(), Principal.of(maker.id()), maker.terms().grants());
+    client
+        .send(maker.tenant(), "with that key, " + text, _ -> request.apply(context))
+        .map(Issued::record)
+        .filter(key -> hasMore(key, maker))
+        .ifPresent(
+            key -> {
+              throw new Violation("no key has more than its maker", key + " from " + maker);
+            });
+  }
+
+  private static boolean hasMore(ApiKeyRecord key, ApiKeyRecord maker) {
+    return !maker.terms().grants().cover(key.terms().grants())
+        || orMost(key.terms().idsPerSecond()) > orMost(maker.terms().idsPerSecond())
+        || orMost(key.lifetime().endMillis()) > orMost(maker.lifetime().endMillis())
+        || ADDRESSES.stream().anyMatch(from -> isValid(key, from) && !isValid(maker, from));
+  }
+
+  private static long orMost(long limit) {
+    return limit == 0 ? Long.MAX_VALUE : limit;
+  }
+
+  private static boolean isValid(ApiKeyRecord key, InetAddress from) {
+    List<String> networks = key.terms().networks();
+    return networks.isEmpty()
+        || networks.stream().anyMatch(text -> Network.parse(text).orElseThrow().contains(from));
+  }
+}
