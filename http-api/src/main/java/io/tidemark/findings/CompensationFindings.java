@@ -67,7 +67,6 @@ final class CompensationFindings {
   private static boolean mayRead(Caller caller, FailingCall call) {
     return caller.grants().isRoot()
         || (call.key().tenant().equals(caller.tenant())
-            && caller.may(Permission.READ, null)
-            && call.namespaces().stream().allMatch(name -> caller.may(Permission.READ, name)));
+            && caller.mayReach(call.scope(), Permission.READ));
   }
 }

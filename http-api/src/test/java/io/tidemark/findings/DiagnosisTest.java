@@ -13,6 +13,7 @@ import io.tidemark.access.Role;
 import io.tidemark.core.archive.ArchiveMode;
 import io.tidemark.core.compensation.CompensationKey;
 import io.tidemark.core.state.HistoryLimits;
+import io.tidemark.core.transaction.TransactionScope;
 import io.tidemark.core.value.NamespaceKey;
 import io.tidemark.core.value.NamespaceName;
 import io.tidemark.core.value.TenantId;
@@ -346,7 +347,7 @@ final class DiagnosisTest {
   @Test
   void compensationsThatKeepFailingAreNamedOnlyToTheirReaders() throws IOException {
     CompensationKey key = new CompensationKey(TenantId.DEFAULT, "a".repeat(24), 1);
-    FailingCall call = new FailingCall(key, "order-7", List.of(), 9);
+    FailingCall call = new FailingCall(key, "order-7", TransactionScope.NONE, 9);
     StateReport state =
         new StateReport(
             state(0, 0).limits(),

@@ -2,6 +2,7 @@ package io.tidemark.access;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -41,6 +42,15 @@ public record Grants(List<Grant> list) {
       }
     }
     return false;
+  }
+
+  /** Returns the namespaces in which one of the permissions is granted. */
+  public List<NamePattern> namespaces(Permission... anyOf) {
+    return list.stream()
+        .filter(grant -> Stream.of(anyOf).anyMatch(each -> grant.allows(each, (String) null)))
+        .flatMap(grant -> grant.namespaces().stream())
+        .distinct()
+        .toList();
   }
 
   /** Returns the first grant that allows the permission. */

@@ -154,7 +154,9 @@ final class TransactionEncoding {
                 f.list(WANTED, Reserve::wanted),
                 f.text(Reserve::ref),
                 f.number(Reserve::ttlMillis),
-                f.optional(CALL.list(), Reserve::compensations, List.of())));
+                f.optional(CALL.list(), Reserve::compensations, List.of()),
+                f.optional(SCOPE, Reserve::scope, IssueScope.UNSTATED),
+                f.optional(SCOPE, Reserve::owner, IssueScope.UNSTATED)));
     union.add(
         "tx_commit",
         Commit.class,
@@ -208,14 +210,21 @@ final class TransactionEncoding {
     List<IssueScope> scopes = f.optional(SCOPE.list(), TransactionRecord::voidScopes, List.of());
     Origin origin =
         f.optional(EnumEncoding.ORIGIN, row -> row.opening().origin(), Origin.impliedBy(items));
-    Opening opening = new Opening(ref, openedMillis, origin);
-    Ending ending =
-        new Ending(
-            endedMillis,
-            reason,
-            by,
-            f.ifPresent(COMMIT, row -> row.ending().commit()),
-            f.optional(Codec.FLAG, row -> row.ending().confirmed(), false));
+    TransactionRecord.Commit commit =
+        f.has(TransactionEncoding::hasFieldsAfterOrigin)
+            ? f.nullable(COMMIT, row -> row.ending().commit())
+            : null;
+    boolean confirmed = f.optional(FLAG, row -> row.ending().confirmed(), false);
+    IssueScope owner = f.optional(SCOPE, row -> row.opening().owner(), IssueScope.UNSTATED);
+    boolean reopened = f.optional(FLAG, row -> row.opening().reopened(), false);
+    Opening opening = new Opening(ref, openedMillis, origin, owner, reopened);
+    Ending ending = new Ending(endedMillis, reason, by, commit, confirmed);
     return new TransactionRecord(id, state, items, opening, endMillis, ending, saga, scopes);
+  }
+
+  private static boolean hasFieldsAfterOrigin(TransactionRecord row) {
+    return row.ending().commit() != null
+        || row.opening().owner().isStated()
+        || row.opening().reopened();
   }
 }

@@ -433,6 +433,13 @@ final class GoldenFilesTest {
             TransactionSamples.SHARED,
             TransactionEncoding.TRANSACTIONS.encode(TransactionSamples.SHARED),
             TransactionEncoding.TRANSACTIONS::decode));
+    goldens.add(entry("entry-transaction-open-owned", 13, TransactionSamples.OPEN_OWNED));
+    goldens.add(
+        cbor(
+            "record-transactions-owned",
+            TransactionSamples.OWNED,
+            TransactionEncoding.TRANSACTIONS.encode(TransactionSamples.OWNED),
+            TransactionEncoding.TRANSACTIONS::decode));
     goldens.add(replies("reply-transaction-stands", TransactionSamples.outcomes()));
     goldens.add(
         replies(

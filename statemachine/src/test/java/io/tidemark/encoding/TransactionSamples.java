@@ -104,6 +104,22 @@ final class TransactionSamples {
           "",
           List.of());
 
+  /** A reopened transaction without items, which belongs to its opener's scope. */
+  static final TransactionRecord OWNED =
+      new TransactionRecord(
+          KEY.id(),
+          TransactionState.OPEN,
+          List.of(),
+          new Opening("", ATTEMPT, Origin.OPENED, SCOPE, true),
+          1_800_086_400_000L,
+          Ending.pending("key:cxwk7qccmf3984eq"),
+          "",
+          List.of());
+
+  static final Command OPEN_OWNED =
+      new TransactionCommand.Reserve(
+          KEY.id(), List.of(), "", 900_000, List.of(), SCOPE, IssueScope.ALL);
+
   static final Command VOID_UNLESS_SHARED =
       new TransactionCommand.VoidTransaction(KEY.id(), "timed out", ATTEMPT, SCOPE, true);
 

@@ -3,9 +3,11 @@ package io.tidemark.simulation;
 import io.tidemark.core.command.Command;
 import io.tidemark.core.command.Outcome;
 import io.tidemark.core.compensation.CompensationCommand;
+import io.tidemark.core.state.ClusterRecord;
 import io.tidemark.core.transaction.TransactionAttempts;
 import io.tidemark.core.transaction.TransactionCommand;
 import io.tidemark.core.transaction.TransactionOutcome;
+import io.tidemark.core.transaction.TransactionRecord;
 import io.tidemark.core.transaction.TransactionState;
 import io.tidemark.core.value.FeatureLevel;
 import java.util.ArrayList;
@@ -24,6 +26,11 @@ final class AttemptLedger {
   /** The ids whose current attempt was opened more than once, and has not been voided. */
   private final Set<String> shared = new HashSet<>();
 
+  /** A restore begins a new epoch, in which the operator needs no attempt. */
+  private record Attempt(String id, long number, long epoch) {}
+
+  private final Set<Attempt> reopened = new HashSet<>();
+
   /** Checks a command that was granted. */
   void decided(Command command, Outcome outcome) {
     switch (command) {
@@ -35,6 +42,31 @@ final class AttemptLedger {
       case TransactionCommand other -> granted(command, other.id(), other.attempt());
       case CompensationCommand.Register register ->
           granted(command, register.transaction(), register.attempt());
+      default -> {}
+    }
+  }
+
+  /** Checks that a reopened transaction ends only by a command that names its attempt. */
+  void checkReopening(
+      Command command, TransactionOutcome.TransactionStored stored, ClusterRecord cluster) {
+    TransactionRecord row = stored.transaction();
+    Attempt attempt = new Attempt(row.id(), row.attempt(), cluster.epoch());
+    switch (command) {
+      case TransactionCommand.Reserve _ when !stored.replayed() -> {
+        // A row that is older may have been deleted.
+        long keptSince = row.attempt() - TransactionRecord.KEPT_MILLIS;
+        if (cluster.featureLevel() >= FeatureLevel.REOPENED_TRANSACTIONS
+            && attempts.getOrDefault(row.id(), List.of()).stream()
+                .anyMatch(earlier -> keptSince < earlier && earlier < row.attempt())) {
+          reopened.add(attempt);
+        }
+      }
+      case TransactionCommand.Reserve _, TransactionCommand.Cancel _ -> {}
+      case TransactionCommand ending
+          when ending.attempt() == TransactionAttempts.NONE && reopened.contains(attempt) ->
+          throw new InvariantViolation(
+              Invariant.STALE_ATTEMPT_REFUSED,
+              "%s was granted after a reopening".formatted(command));
       default -> {}
     }
   }

@@ -27,7 +27,30 @@ final class BrokenAttempts {
             if (row != null && row.state() == TransactionState.OPEN) {
               tables
                   .table(TransactionRecord.TABLE)
-                  .put(key, opened(row, command.attempt(), row.opening().origin()));
+                  .put(
+                      key,
+                      opened(
+                          row,
+                          command.attempt(),
+                          row.opening().origin(),
+                          row.opening().reopened()));
+            }
+          }
+        }
+        return Decider.REAL.apply(tables, position, entry);
+      };
+
+  /** Lets a command without an attempt end a transaction that was reopened. */
+  static final Decider FORGETS_REOPENING =
+      (tables, position, entry) -> {
+        for (Envelope envelope : entry.envelopes()) {
+          if (envelope.command() instanceof TransactionCommand command) {
+            TransactionKey key = new TransactionKey(envelope.tenant(), command.id());
+            TransactionRecord row = tables.table(TransactionRecord.TABLE).get(key);
+            if (row != null && row.opening().reopened() && !row.hasDocuments()) {
+              tables
+                  .table(TransactionRecord.TABLE)
+                  .put(key, opened(row, row.attempt(), row.opening().origin(), false));
             }
           }
         }
@@ -44,19 +67,20 @@ final class BrokenAttempts {
             if (row != null && row.isShared() && !row.hasDocuments()) {
               tables
                   .table(TransactionRecord.TABLE)
-                  .put(key, opened(row, row.attempt(), Origin.OPENED));
+                  .put(key, opened(row, row.attempt(), Origin.OPENED, row.opening().reopened()));
             }
           }
         }
         return Decider.REAL.apply(tables, position, entry);
       };
 
-  private static TransactionRecord opened(TransactionRecord row, long millis, Origin origin) {
+  private static TransactionRecord opened(
+      TransactionRecord row, long millis, Origin origin, boolean reopened) {
     return new TransactionRecord(
         row.id(),
         row.state(),
         row.items(),
-        new Opening(row.opening().ref(), millis, origin),
+        new Opening(row.opening().ref(), millis, origin, row.opening().owner(), reopened),
         row.endMillis(),
         new Ending(row.ending().millis(), row.ending().reason(), row.ending().by(), null),
         row.saga(),

@@ -85,7 +85,8 @@ enum Invariant {
   /** A transaction doesn't expire before a majority of the clocks has reached its deadline. */
   TRANSACTION_EXPIRES_IN_TIME,
   /**
-   * Each opening of a transaction has a new attempt, and a command for an earlier one is refused.
+   * Each opening of a transaction has a new attempt, and a command that may be for an earlier one
+   * is refused.
    */
   STALE_ATTEMPT_REFUSED,
   /**

@@ -274,6 +274,7 @@ final class Ledger {
       case LeaseOutcome lease -> leases.decided(envelope, reply, lease);
       case TransactionOutcome.TransactionStored stored -> {
         attempts.decided(envelope.command(), stored);
+        attempts.checkReopening(envelope.command(), stored, after.cluster());
         attempts.checkSharing(envelope.command(), stored, after.cluster().featureLevel());
         documents.decided(envelope, reply, stored);
         compensations.decided(envelope, stored);

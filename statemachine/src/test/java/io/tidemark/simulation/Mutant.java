@@ -83,6 +83,8 @@ enum Mutant {
       BrokenAttempts.ACCEPTS_ANY_ATTEMPT,
       Invariant.STALE_ATTEMPT_REFUSED,
       Invariant.COMPENSATION_KEPT),
+  /** See {@link BrokenAttempts#FORGETS_REOPENING}. */
+  REOPENING_FORGOTTEN(BrokenAttempts.FORGETS_REOPENING, Invariant.STALE_ATTEMPT_REFUSED),
   /** See {@link BrokenAttempts#FORGETS_SHARING}. */
   SHARED_ATTEMPT_VOIDED(BrokenAttempts.FORGETS_SHARING, Invariant.SHARED_ATTEMPT_SPARED),
   /** See {@link BrokenCore#RECORDS_NO_GAP}. */

@@ -58,4 +58,11 @@ final class Calls {
   private static @Nullable JsonNode ids(CallResult reply, String line) {
     return reply.isOk() ? object().put("line", line).set("ids", reply.body().path("ids")) : null;
   }
+
+  /** Returns the body of a request that ends what an opening began, with its attempt if known. */
+  static ObjectNode attemptOf(CallResult opening) {
+    return opening.isOk() && opening.body().hasNonNull("attempt")
+        ? object().put("attempt", opening.body().path("attempt").asText())
+        : object();
+  }
 }

@@ -171,23 +171,26 @@ final class Documents implements Workload {
     ObjectNode item = body.putArray("reserve").addObject();
     item.put("namespace", LINE).put("count", count).put("number_at", early ? "reserve" : "commit");
     String path = TRANSACTIONS + id;
-    session.call(
-        "reserve",
-        Calls.object().put("document", id),
-        client -> noteStored(document, client.put(path, body.toString(), null)),
-        reply -> reply.isOk() ? Calls.object().put("document", id) : null);
+    CallResult opened =
+        session.call(
+            "reserve",
+            Calls.object().put("document", id),
+            client -> noteStored(document, client.put(path, body.toString(), null)),
+            reply -> reply.isOk() ? Calls.object().put("document", id) : null);
     // Most are committed. Clients may disagree, and only one of them wins.
     if (session.random().nextInt(8) == 0) {
       session.call(
           "void",
           Calls.object().put("document", id),
-          client -> client.post(path + "/void", "{\"reason\":\"of no use\"}"),
+          client ->
+              client.post(
+                  path + "/void", Calls.attemptOf(opened).put("reason", "of no use").toString()),
           reply -> reply.isOk() ? Calls.object().put("document", id) : null);
     } else {
       session.call(
           "number",
           Calls.object().put("document", id).put("count", count),
-          client -> client.post(path + "/commit", "{}"),
+          client -> client.post(path + "/commit", Calls.attemptOf(opened).toString()),
           reply -> numbers(reply, id, reply.body().path("reserved").path(0).path("ids")));
     }
   }

@@ -114,22 +114,25 @@ final class RegisterClients {
     ObjectNode body = Calls.object().put("ttl", "1h");
     body.putArray("reserve").add(line.selector().put("number_at", "reserve"));
     String path = "/v1/transactions/" + id;
-    session.call(
-        "reserve",
-        line.document(id),
-        client -> client.put(path, body.toString(), null),
-        reply -> reply.isOk() ? line.document(id) : null);
+    CallResult opened =
+        session.call(
+            "reserve",
+            line.document(id),
+            client -> client.put(path, body.toString(), null),
+            reply -> reply.isOk() ? line.document(id) : null);
     if (session.random().nextInt(4) == 0) {
       session.call(
           "void",
           line.document(id),
-          client -> client.post(path + "/void", "{\"reason\":\"declined\"}"),
+          client ->
+              client.post(
+                  path + "/void", Calls.attemptOf(opened).put("reason", "declined").toString()),
           reply -> reply.isOk() ? line.document(id) : null);
     } else {
       session.call(
           "commit",
           line.document(id),
-          client -> client.post(path + "/commit", "{}"),
+          client -> client.post(path + "/commit", Calls.attemptOf(opened).toString()),
           reply -> reply.isOk() ? line.document(id).put("id", reservedId(reply)) : null);
     }
   }

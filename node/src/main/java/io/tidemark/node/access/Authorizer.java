@@ -16,6 +16,7 @@ import io.tidemark.node.service.request.Caller;
 import io.tidemark.node.service.request.Credential;
 import io.tidemark.node.service.request.IdQuota;
 import io.tidemark.node.service.request.Problem;
+import io.tidemark.node.service.request.ProblemException;
 import io.tidemark.node.service.request.Result;
 import java.time.InstantSource;
 import java.util.EnumSet;
@@ -195,14 +196,30 @@ public final class Authorizer implements Admission {
   @Override
   public @Nullable Problem refusal(
       Caller caller, Permission permission, @Nullable NamespaceName namespace) {
-    AccessMode mode = callers.mode();
-    if (mode == AccessMode.OFF && caller.open()) {
-      return null;
+    return caller.grants().allow(permission, namespace == null ? null : namespace.value())
+            || isUnchecked(caller)
+        ? null
+        : denied(caller, permission, namespace, AccessProblems.of(caller, permission, namespace));
+  }
+
+  @Override
+  public void deny(Caller caller, Permission permission, String detail) {
+    Problem refusal =
+        isUnchecked(caller)
+            ? null
+            : denied(caller, permission, null, Problem.refused(Problem.Code.NOT_ALLOWED, detail));
+    if (refusal != null) {
+      throw new ProblemException(refusal);
     }
-    if (caller.grants().allow(permission, namespace == null ? null : namespace.value())) {
-      return null;
-    }
-    Problem refusal = AccessProblems.of(caller, permission, namespace);
+  }
+
+  private boolean isUnchecked(Caller caller) {
+    return callers.mode() == AccessMode.OFF && caller.open();
+  }
+
+  /** Records a denial. Returns the refusal, or null if access isn't enforced. */
+  private @Nullable Problem denied(
+      Caller caller, Permission permission, @Nullable NamespaceName namespace, Problem refusal) {
     boolean first =
         denials.add(caller.principal(), caller.from(), permission, namespace, caller.fault());
     if (first) {

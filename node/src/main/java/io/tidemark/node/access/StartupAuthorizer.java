@@ -8,6 +8,7 @@ import io.tidemark.node.service.Admission;
 import io.tidemark.node.service.request.Caller;
 import io.tidemark.node.service.request.Credential;
 import io.tidemark.node.service.request.Problem;
+import io.tidemark.node.service.request.ProblemException;
 import io.tidemark.node.service.request.Result;
 import java.net.InetAddress;
 import java.util.function.Supplier;
@@ -53,6 +54,15 @@ public final class StartupAuthorizer implements Admission {
       return open.refusal(caller, permission, namespace);
     }
     return permission == Permission.OPERATE && !caller.open() ? starting() : null;
+  }
+
+  @Override
+  public void deny(Caller caller, Permission permission, String detail) {
+    Authorizer open = authorizer.get();
+    if (open == null) {
+      throw new ProblemException(starting());
+    }
+    open.deny(caller, permission, detail);
   }
 
   /** Nothing that a starting node serves requires confirmed state. */

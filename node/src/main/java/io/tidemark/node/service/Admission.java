@@ -50,6 +50,18 @@ public interface Admission {
   }
 
   /**
+   * Refuses a caller that has a permission, but not in enough namespaces. If access isn't enforced,
+   * the request goes on.
+   *
+   * @param detail what the caller needs
+   */
+  default void deny(Caller caller, Permission permission, String detail) {
+    if (!caller.open()) {
+      throw ProblemException.refused(Problem.Code.NOT_ALLOWED, detail);
+    }
+  }
+
+  /**
    * Returns whether this node's access state is fresh enough to check the permission. Never blocks.
    */
   boolean isInForce(Permission permission);

@@ -195,6 +195,7 @@ final class ScriptWriter {
     dice.focusOn(TenantId.DEFAULT);
     dice.focusOnNew();
     dice.<Runnable>pick(this::cancelledAgain, this::redated).run();
+    steps.addAll(ScopeSteps.scene(dice));
     return List.copyOf(steps);
   }
 

@@ -109,11 +109,11 @@ final class ServedNode {
   final AccessControlService access;
   final TenantService tenants;
   final StateSurvey survey;
+  final Authorizer authorizer;
 
   private final LeaderTracker leader;
   private final IdGenerators generators;
   private final PeriodClock periodClock;
-  private final Authorizer authorizer;
 
   /**
    * Starts and registers a process.

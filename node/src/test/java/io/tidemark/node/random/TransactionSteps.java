@@ -32,7 +32,7 @@ final class TransactionSteps {
   private static final NamespaceName DESTINATION = new NamespaceName("shop");
 
   /** Never called: {@link #callCompensation} only reports a call. */
-  private static final String URL = "https://shop.invalid/undo";
+  static final String URL = "https://shop.invalid/undo";
 
   private record Wish(NamespaceKey key, int count, boolean early, Particulars particulars) {
     OpenRequest.Item item(Cluster cluster) {
@@ -175,7 +175,7 @@ final class TransactionSteps {
     } catch (ProblemException e) {
       if ((e.isRefusal(Problem.Code.PERIOD_NOT_OPEN)
               || e.isRefusal(Problem.Code.CLOCK_OUT_OF_BOUNDS))
-          && client.node().transactions.namespaces(context, id).equals(List.of(key.name()))
+          && client.node().transactions.scope(context, id).namespaces().equals(List.of(key.name()))
           && client.cluster().namespace(key).orElseThrow().isGapless()
           && client.cluster().log().read(View::cluster).featureLevel()
               >= FeatureLevel.LATE_COMMITS) {
@@ -371,7 +371,7 @@ final class TransactionSteps {
     client.send(tenant, text, request).ifPresent(status -> record(client, tenant, status));
   }
 
-  private static void record(Client client, TenantId tenant, TransactionStatus status) {
+  static void record(Client client, TenantId tenant, TransactionStatus status) {
     TenantLedger tenants = client.cluster().tenants;
     tenants.requireOwn(tenant, TenantLedger.Possession.transaction(status.id()));
     if (!status.replayed() && status.state() == TransactionState.OPEN) {

@@ -20,7 +20,7 @@ public sealed interface CompensationCommand extends Command {
   /**
    * Adds a compensation to an open transaction; a duplicate is ignored.
    *
-   * @param attempt the transaction's attempt, or 0 for the current one
+   * @param attempt the transaction's attempt, or 0 if it was never reopened
    * @param scope the namespaces in which the caller may issue; empty if it is not restricted
    */
   record Register(String transaction, Compensation call, long attempt, List<NamePattern> scope)

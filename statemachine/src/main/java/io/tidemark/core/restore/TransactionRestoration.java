@@ -75,7 +75,8 @@ final class TransactionRestoration {
             open.id(),
             over ? TransactionState.EXPIRED : TransactionState.UNKNOWN,
             open.items(),
-            open.opening(),
+            // The operator who decides it has no attempt, and may have to repeat the request.
+            over ? open.opening() : open.opening().asFirstAttempt(),
             over ? served + TransactionRecord.KEPT_MILLIS : TransactionRecord.NEVER_MILLIS,
             new Ending(endedMillis, open.ending().reason(), open.ending().by(), null),
             open.saga(),

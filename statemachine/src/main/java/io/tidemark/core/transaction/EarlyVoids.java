@@ -11,6 +11,7 @@ import io.tidemark.core.transaction.TransactionCommand.Wanted;
 import io.tidemark.core.transaction.TransactionRecord.Ending;
 import io.tidemark.core.transaction.TransactionRecord.Opening;
 import io.tidemark.core.transaction.TransactionRecord.Origin;
+import io.tidemark.core.value.FeatureLevel;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -32,11 +33,11 @@ final class EarlyVoids {
    */
   static boolean forbids(
       TransactionRecord voided, Envelope envelope, TransactionCommand.Reserve opening) {
+    TransactionScope opened =
+        TransactionScope.of(
+            opening.wanted().stream().map(Wanted::namespace).toList(), opening.owner());
     return voided.ending().by().equals(envelope.principal())
-        || voided.voidScopes().stream()
-            .anyMatch(
-                scope ->
-                    opening.wanted().stream().map(Wanted::namespace).allMatch(scope::includes));
+        || voided.voidScopes().stream().anyMatch(scope -> opened.isWithin(scope.patterns()));
   }
 
   /**
@@ -73,6 +74,10 @@ final class EarlyVoids {
     } else {
       transition.delete(TransactionDeadline.TABLE, known.deadline(key.tenant()), OneRow.KEY);
       voided = known.keptUntil(transition.servedMillis() + TransactionRecord.KEPT_MILLIS);
+      if (transition.featureLevel() >= FeatureLevel.TRANSACTION_OWNERS
+          && !known.scope().isWithin(scope.patterns())) {
+        voided = voided.withAnonymousEnding(); // Unrelated callers can both read it from now on.
+      }
     }
     if (scope.isStated()) {
       voided = voided.voidedIn(scope);

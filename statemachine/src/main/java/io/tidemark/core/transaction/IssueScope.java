@@ -28,28 +28,23 @@ public record IssueScope(List<NamePattern> patterns) {
 
   /** Returns the namespaces in which these grants allow issuing. */
   public static IssueScope of(Grants grants) {
-    List<NamePattern> patterns =
-        grants.list().stream()
-            .filter(grant -> grant.allows(Permission.ISSUE, (String) null))
-            .flatMap(grant -> grant.namespaces().stream())
-            .distinct()
-            .toList();
+    List<NamePattern> patterns = grants.namespaces(Permission.ISSUE);
     return patterns.contains(NamePattern.ANY) ? ALL : new IssueScope(patterns);
   }
 
   /**
-   * Returns a rejection if this scope is stated and lacks a namespace of the transaction, or null.
+   * Returns a rejection if this scope is stated and the transaction is outside it, or null.
    *
    * @param action what the caller does to the transaction, such as "voiding"
    */
   public @Nullable Rejected refusal(TransactionRecord transaction, String action) {
-    return !isStated()
-            || transaction.items().stream().map(TransactionItem::namespace).allMatch(this::includes)
+    // Whether an early void binds a caller is for EarlyVoids to decide.
+    return !isStated() || !transaction.wasOpened() || transaction.scope().isWithin(patterns)
         ? null
         : Rejected.of(
             RejectionReason.NOT_ALLOWED,
-            "%s transaction %s needs the permission issue for all of its namespaces"
-                .formatted(action, transaction.id()));
+            "%s transaction %s needs the permission issue for %s"
+                .formatted(action, transaction.id(), transaction.scope().describe()));
   }
 
   public boolean isStated() {
@@ -58,6 +53,11 @@ public record IssueScope(List<NamePattern> patterns) {
 
   public boolean includes(NamespaceName namespace) {
     return patterns.stream().anyMatch(pattern -> pattern.matches(namespace.value()));
+  }
+
+  boolean overlaps(IssueScope other) {
+    return other.patterns.stream()
+        .anyMatch(its -> patterns.stream().anyMatch(own -> own.covers(its) || its.covers(own)));
   }
 
   boolean covers(IssueScope other) {

@@ -3,6 +3,8 @@ package io.tidemark.core.transaction;
 import io.tidemark.core.command.Outcome.Rejected;
 import io.tidemark.core.command.RejectionReason;
 import io.tidemark.core.state.Transition;
+import io.tidemark.core.transaction.TransactionRecord.Opening;
+import io.tidemark.core.transaction.TransactionRecord.Origin;
 import io.tidemark.core.value.FeatureLevel;
 import org.jspecify.annotations.Nullable;
 
@@ -15,14 +17,25 @@ import org.jspecify.annotations.Nullable;
  */
 public final class TransactionAttempts {
 
-  /** No attempt: a command applies to whichever is current. */
+  /** No attempt: a command applies only if the transaction was never reopened. */
   public static final long NONE = 0;
 
   private TransactionAttempts() {}
 
-  /** Returns a rejection if the attempt is not the transaction's current one, or null. */
+  /**
+   * Returns a rejection unless a command that names this attempt is meant for the current one, or
+   * null. It never names the current attempt, which a stalled worker must not use.
+   */
   public static @Nullable Rejected refusal(TransactionRecord current, long attempt) {
-    return attempt == NONE || attempt == current.attempt() ? null : stale(current.id(), attempt);
+    if (attempt != NONE) {
+      return attempt == current.attempt() ? null : stale(current.id(), attempt);
+    }
+    return current.opening().reopened()
+        ? Rejected.of(
+            RejectionReason.TRANSACTION_ENDED,
+            "transaction %s expired and was opened again, so it may belong to another worker; send the attempt that your own opening returned"
+                .formatted(current.id()))
+        : null;
   }
 
   /** Returns the rejection for an attempt that is not the current one. */
@@ -33,15 +46,22 @@ public final class TransactionAttempts {
             .formatted(attempt, id));
   }
 
-  /**
-   * Returns the opening time of a new attempt, which is always later than that of the previous one.
-   */
-  static long openedMillis(Transition transition, @Nullable TransactionRecord former) {
+  /** Returns the opening of a new attempt, which is always later than that of the previous one. */
+  static Opening opening(
+      Transition transition,
+      @Nullable TransactionRecord former,
+      TransactionCommand.Reserve command) {
     long now = transition.replicatedTimeMillis();
-    // Below level 6 that follows from replicated time: the previous attempt had to expire first.
-    return former == null || transition.featureLevel() < FeatureLevel.TRANSACTION_ATTEMPTS
-        ? now
-        : Math.max(now, former.attempt() + 1);
+    int level = transition.featureLevel();
+    // Below level 6 the order follows from replicated time: the previous attempt had to expire
+    // first.
+    long millis =
+        former == null || level < FeatureLevel.TRANSACTION_ATTEMPTS
+            ? now
+            : Math.max(now, former.attempt() + 1);
+    boolean reopened =
+        former != null && former.wasOpened() && level >= FeatureLevel.REOPENED_TRANSACTIONS;
+    return new Opening(command.ref(), millis, Origin.OPENED, command.owner(), reopened);
   }
 
   /**
@@ -55,7 +75,7 @@ public final class TransactionAttempts {
         || known.isShared()) {
       return known;
     }
-    TransactionRecord shared = known.withOrigin(TransactionRecord.Origin.SHARED);
+    TransactionRecord shared = known.withOrigin(Origin.SHARED);
     transition.put(TransactionRecord.TABLE, key, shared);
     return shared;
   }

@@ -106,9 +106,18 @@ public sealed interface TransactionCommand extends Command {
    *
    * @param ttlMillis how long it may stay open
    * @param compensations distinct calls, made in reverse order if it is voided or expires
+   * @param scope where the caller may issue; it can't repeat or reopen a transaction outside it
+   * @param owner as in {@link TransactionScope}. Unlike the scope, it is also stated while access
+   *     isn't enforced
    */
   record Reserve(
-      String id, List<Wanted> wanted, String ref, long ttlMillis, List<Compensation> compensations)
+      String id,
+      List<Wanted> wanted,
+      String ref,
+      long ttlMillis,
+      List<Compensation> compensations,
+      IssueScope scope,
+      IssueScope owner)
       implements TransactionCommand {
 
     public Reserve {
@@ -116,8 +125,21 @@ public sealed interface TransactionCommand extends Command {
       compensations = List.copyOf(compensations);
     }
 
+    /** For a caller without a key. */
+    public Reserve(
+        String id,
+        List<Wanted> wanted,
+        String ref,
+        long ttlMillis,
+        List<Compensation> compensations) {
+      this(id, wanted, ref, ttlMillis, compensations, IssueScope.UNSTATED, IssueScope.UNSTATED);
+    }
+
     @Override
     public int featureLevel() {
+      if (scope.isStated() || owner.isStated()) {
+        return FeatureLevel.TRANSACTION_OWNERS;
+      }
       return wanted.stream()
           .mapToInt(item -> item.place().featureLevel())
           .max()
@@ -179,7 +201,7 @@ public sealed interface TransactionCommand extends Command {
       this(id, places, attempt, IssueScope.UNSTATED);
     }
 
-    /** Applies to the current attempt. */
+    /** Applies to the first attempt. */
     public Commit(String id, List<Place> places) {
       this(id, places, TransactionAttempts.NONE);
     }

@@ -33,8 +33,22 @@ public record TransactionRecord(
    *
    * @param ref the caller's name for the document; may be empty
    * @param millis replicated time
+   * @param owner as in {@link TransactionScope}
+   * @param reopened whether an earlier attempt expired, whose worker may still be running
    */
-  public record Opening(String ref, long millis, Origin origin) {}
+  public record Opening(
+      String ref, long millis, Origin origin, IssueScope owner, boolean reopened) {
+
+    /** Creates the opening of a first attempt without an owner. */
+    public Opening(String ref, long millis, Origin origin) {
+      this(ref, millis, origin, IssueScope.UNSTATED, false);
+    }
+
+    /** Returns a copy that commands can end without naming its attempt. */
+    public Opening asFirstAttempt() {
+      return new Opening(ref, millis, origin, owner, false);
+    }
+  }
 
   /**
    * How a transaction ended.
@@ -138,7 +152,8 @@ public record TransactionRecord(
 
   /** Returns a copy with another origin. */
   TransactionRecord withOrigin(Origin other) {
-    Opening next = new Opening(opening.ref(), opening.millis(), other);
+    Opening next =
+        new Opening(opening.ref(), opening.millis(), other, opening.owner(), opening.reopened());
     return new TransactionRecord(id, state, items, next, endMillis, ending, saga, voidScopes);
   }
 
@@ -146,7 +161,8 @@ public record TransactionRecord(
    * Returns the copy that is kept for as long as its documents: without its note and its deadline.
    */
   TransactionRecord archived() {
-    Opening bare = new Opening("", opening.millis(), opening.origin());
+    Opening bare =
+        new Opening("", opening.millis(), opening.origin(), opening.owner(), opening.reopened());
     return new TransactionRecord(id, state, items, bare, NEVER_MILLIS, ending, "", voidScopes);
   }
 
@@ -177,6 +193,20 @@ public record TransactionRecord(
         Stream.concat(voidScopes.stream().filter(old -> !scope.covers(old)), Stream.of(scope))
             .toList();
     return new TransactionRecord(id, state, items, opening, endMillis, ending, saga, scopes);
+  }
+
+  /** Returns a copy that doesn't say who ended it, or why. */
+  TransactionRecord withAnonymousEnding() {
+    Ending next = new Ending(ending.millis(), "", "", null);
+    return new TransactionRecord(id, state, items, opening, endMillis, next, saga, voidScopes);
+  }
+
+  /** Returns the namespaces that it belongs to. */
+  public TransactionScope scope() {
+    return new TransactionScope(
+        items.stream().map(TransactionItem::namespace).distinct().toList(),
+        items.isEmpty() ? opening.owner() : IssueScope.UNSTATED, // An import can add items.
+        voidScopes);
   }
 
   /** Returns false if it was voided before it was opened. */

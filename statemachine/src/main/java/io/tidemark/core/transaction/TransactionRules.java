@@ -14,7 +14,6 @@ import io.tidemark.core.state.Transition;
 import io.tidemark.core.transaction.TransactionCommand.Place;
 import io.tidemark.core.transaction.TransactionCommand.Wanted;
 import io.tidemark.core.transaction.TransactionRecord.Ending;
-import io.tidemark.core.transaction.TransactionRecord.Opening;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
@@ -31,6 +30,8 @@ import org.jspecify.annotations.Nullable;
  *       GapRecord} explains them if it never commits.
  *   <li>An open transaction reserves capacity, so a commit never finds its sequence exhausted.
  *   <li>A repeated opening shares the attempt. A worker that fails can then leave it to the others.
+ *   <li>A command acts only within its caller's {@link TransactionScope scope}, and must name the
+ *       attempt once the transaction was reopened.
  * </ol>
  */
 public final class TransactionRules {
@@ -49,13 +50,9 @@ public final class TransactionRules {
     }
     TransactionKey key = new TransactionKey(envelope.tenant(), command.id());
     TransactionRecord known = TransactionEnds.current(transition, key);
-    Rejected stale = known == null ? null : TransactionAttempts.refusal(known, command.attempt());
-    if (stale != null) {
-      return stale;
-    }
-    Rejected denied = known == null ? null : command.scope().refusal(known, actionOf(command));
-    if (denied != null) {
-      return denied;
+    Rejected refusal = known == null ? null : refusal(known, command);
+    if (refusal != null) {
+      return refusal;
     }
     return switch (command) {
       case TransactionCommand.Reserve c ->
@@ -73,6 +70,15 @@ public final class TransactionRules {
               ? unknown(key)
               : cancelUnlessClosed(transition, envelope, key, known, command.reason());
     };
+  }
+
+  /** Returns a rejection if the transaction or its attempt is not the caller's, or null. */
+  private static @Nullable Rejected refusal(TransactionRecord known, TransactionCommand command) {
+    boolean endsAttempt =
+        command instanceof TransactionCommand.Commit
+            || command instanceof TransactionCommand.VoidTransaction;
+    Rejected stale = endsAttempt ? TransactionAttempts.refusal(known, command.attempt()) : null;
+    return stale != null ? stale : command.scope().refusal(known, actionOf(command));
   }
 
   private static String actionOf(TransactionCommand command) {
@@ -121,13 +127,12 @@ public final class TransactionRules {
         return refusal;
       }
     }
-    long openedMillis = TransactionAttempts.openedMillis(transition, former);
     TransactionRecord opened =
         new TransactionRecord(
             key.id(),
             TransactionState.OPEN,
             items.list(),
-            new Opening(command.ref(), openedMillis, TransactionRecord.Origin.OPENED),
+            TransactionAttempts.opening(transition, former, command),
             transition.servedMillis() + command.ttlMillis(),
             Ending.pending(envelope.principal()),
             "",

@@ -255,6 +255,12 @@ public final class FeatureLevel {
   /** Enables passing a key's expiry, networks and rate on to the access that it hands out. */
   public static final int INHERITED_RESTRICTIONS = 13;
 
+  /** Enables keeping a transaction within the scope of the key that opened it. */
+  public static final int TRANSACTION_OWNERS = 13;
+
+  /** Enables recording that a transaction was reopened, after which commands need its attempt. */
+  public static final int REOPENED_TRANSACTIONS = 13;
+
   /** The highest level that this version supports. */
   public static final int LATEST = 13;
 

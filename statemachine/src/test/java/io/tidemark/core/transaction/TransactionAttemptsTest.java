@@ -55,6 +55,11 @@ final class TransactionAttemptsTest {
     return TestCommands.openTransaction("a", wanted, "", TTL);
   }
 
+  private static Command openWithoutItems(String... patterns) {
+    IssueScope scope = scope(patterns);
+    return new TransactionCommand.Reserve("a", List.of(), "", TTL, List.of(), scope, scope);
+  }
+
   private static IssueScope scope(String... patterns) {
     return new IssueScope(Stream.of(patterns).map(NamePattern::new).toList());
   }
@@ -100,6 +105,77 @@ final class TransactionAttemptsTest {
     assertEquals(second, granted(commit).attempt());
     assertTrue(node.granted(TransactionStored.class, commit).replayed());
     assertStale(first);
+  }
+
+  @Test
+  void aReopenedTransactionNeedsItsAttemptAlsoAfterItHasEnded() {
+    granted(open("invoices"));
+    cluster.passMillis(TTL);
+    long second = granted(open("invoices")).attempt();
+    assertStale(TransactionAttempts.NONE);
+    assertEquals(second, granted(open("invoices")).attempt());
+    assertStale(TransactionAttempts.NONE);
+
+    granted(new Commit("a", List.of(PLACE), second));
+    assertStale(TransactionAttempts.NONE);
+    assertEquals(
+        TransactionState.CANCELLED, granted(TestCommands.cancelTransaction("a", "")).state());
+  }
+
+  @Test
+  void belowLevel13AReopeningIsNotRecorded() {
+    cluster.changeFeatureLevel(FeatureLevel.REOPENED_TRANSACTIONS - 1);
+    granted(open("invoices"));
+    cluster.passMillis(TTL);
+    granted(open("invoices"));
+    assertRejected(RejectionReason.UNKNOWN_FEATURE, node.propose(openWithoutItems("pay")));
+    cluster.changeFeatureLevel(FeatureLevel.REOPENED_TRANSACTIONS);
+    assertTrue(granted(new Commit("a", List.of(PLACE))).hasDocuments());
+  }
+
+  @Test
+  void aTransactionWithoutItemsNeedsAllNamespacesOfItsOpener() {
+    granted(openWithoutItems("pay*", "refunds"));
+    for (IssueScope other : List.of(scope("tickets"), scope("pay*"), scope("pay", "refunds"))) {
+      for (Command command :
+          List.of(
+              new TransactionCommand.Reserve("a", List.of(), "", TTL, List.of(), other, other),
+              new Commit("a", List.of(), TransactionAttempts.NONE, other),
+              new VoidTransaction("a", "", TransactionAttempts.NONE, other),
+              new TransactionCommand.Cancel("a", "", other),
+              new CompensationCommand.Register(
+                  "a", new Compensation("https://a.example", ""), 0, other.patterns()))) {
+        cluster.assertRejectedWithoutTrace(
+            RejectionReason.NOT_ALLOWED, () -> node.propose(command));
+      }
+    }
+    assertEquals(TransactionState.VOIDED, granted(voidIn("p*", "refunds")).state());
+  }
+
+  @Test
+  void onlyItsOwnScopeReopensAnExpiredTransaction() {
+    granted(openWithoutItems("pay"));
+    cluster.passMillis(TTL);
+    assertRejected(RejectionReason.NOT_ALLOWED, node.propose(openWithoutItems("tickets")));
+    assertEquals(TransactionState.OPEN, granted(openWithoutItems("pay")).state());
+  }
+
+  @Test
+  void anEarlyVoidBindsAnOpeningWithoutItemsOnlyWithinItsScope() {
+    by("key:voider", voidIn("tickets"));
+    assertRejected(RejectionReason.TRANSACTION_ENDED, by("key:other", openWithoutItems("tickets")));
+    assertInstanceOf(TransactionStored.class, by("key:other", openWithoutItems("pay")));
+    assertTrue(granted(new Commit("a", List.of())).hasDocuments());
+  }
+
+  @Test
+  void anEarlyVoidDoesNotShowItsReasonToAnUnrelatedKey() {
+    Command first = new VoidTransaction("a", "stolen card", TransactionAttempts.NONE, scope("pay"));
+    TransactionRecord voided = granted(first);
+    assertTrue(voided.scope().isWithin(scope("p*").patterns()));
+    assertFalse(voided.scope().isWithin(scope("tickets").patterns()));
+    assertEquals("", granted(voidIn("tickets")).ending().reason());
+    assertRejected(RejectionReason.TRANSACTION_ENDED, by("key:other", openWithoutItems("pay")));
   }
 
   @Test

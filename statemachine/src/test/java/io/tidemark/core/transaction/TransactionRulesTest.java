@@ -163,8 +163,10 @@ final class TransactionRulesTest {
   @Test
   void anExpiredTransactionCanBeReopened() {
     expire("a");
-    assertEquals(new IdRange(2, 3, 1), first(n2, "a"));
-    assertEquals(TransactionState.COMMITTED, storedAfter(n1, commit("a", 1)).state());
+    TransactionRecord reopened = storedAfter(n2, reserve("a", wanted(invoices, 1, true)));
+    assertEquals(new IdRange(2, 3, 1), reopened.items().getFirst().numbers().range());
+    Command commit = new TransactionCommand.Commit("a", List.of(PLACE), reopened.attempt());
+    assertEquals(TransactionState.COMMITTED, storedAfter(n1, commit).state());
     assertEquals(Map.of(1L, GapRecord.Cause.EXPIRED), gaps());
   }
 
@@ -304,6 +306,9 @@ final class TransactionRulesTest {
             TestCommands.registerIncarnation(
                 "with-a-secret", ClusterSecret.of(new byte[ClusterSecret.BYTES]))));
     storedAfter(n1, reserve("early", wanted(invoices, 2, true)));
+    // It is reopened, and the operator still needs no attempt.
+    storedAfter(n1, TestCommands.openTransaction("late", List.of(), "", MINUTE));
+    cluster.passMillis(MINUTE);
     storedAfter(n1, reserve("late", wanted(invoices, 1, false)));
     storedAfter(
         n1, TestCommands.openTransaction("over", List.of(wanted(invoices, 1, true)), "", MINUTE));
@@ -334,6 +339,8 @@ final class TransactionRulesTest {
     assertEquals(
         new IdRange(104, 105, 1),
         storedAfter(after, commit("late", 1)).items().getFirst().numbers().range());
+    assertTrue(
+        after.granted(TransactionOutcome.TransactionStored.class, commit("late", 1)).replayed());
     storedAfter(after, TestCommands.voidTransaction("early", "printed by nobody"));
     assertTrue(gaps().containsValue(GapRecord.Cause.VOIDED));
   }

@@ -10,7 +10,8 @@ import org.jspecify.annotations.Nullable;
  *
  * @param url the URL to call
  * @param body any JSON value, sent without whitespace; a string is sent verbatim
- * @param attempt from the response that opened the transaction; a stale value is rejected with 409
+ * @param attempt from the response that opened the transaction; required once it has been reopened.
+ *     A stale value is rejected with 409
  */
 public record AddCompensationRequest(
     @NotNull(message = CompensationRequest.NOT_A_URL) String url,

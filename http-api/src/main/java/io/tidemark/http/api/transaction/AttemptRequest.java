@@ -11,7 +11,7 @@ public interface AttemptRequest extends Validated {
   /** Returns the attempt as it was given. */
   @Nullable String attempt();
 
-  /** Returns the attempt, or {@link TransactionAttempts#NONE} for whichever is current. */
+  /** Returns the attempt, or {@link TransactionAttempts#NONE} if none was given. */
   default long attemptNumber() {
     String attempt = attempt();
     return attempt == null ? TransactionAttempts.NONE : Long.parseLong(attempt);

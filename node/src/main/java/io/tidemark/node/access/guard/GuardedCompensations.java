@@ -14,8 +14,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Enforces namespace permissions on compensations, for every protocol. The caller needs the
- * permission in all namespaces of the transaction: {@code issue} to register a compensation, {@code
- * manage} to retry or dismiss it, and {@code read} or {@code issue} to read it.
+ * permission in the whole scope of the transaction: {@code issue} to register a compensation,
+ * {@code manage} to retry or dismiss it, and {@code read} or {@code issue} to read it.
  */
 public final class GuardedCompensations {
 
@@ -26,7 +26,7 @@ public final class GuardedCompensations {
   /**
    * Wraps a service that does not check permissions itself.
    *
-   * @param transactions the unguarded service, used to look up the namespaces of a transaction
+   * @param transactions the unguarded service, used to look up the scope of a transaction
    */
   public GuardedCompensations(
       CompensationService compensations, TransactionService transactions, Admission admission) {
@@ -37,23 +37,22 @@ public final class GuardedCompensations {
 
   public CompensationStatus register(
       RequestContext context, String transaction, Compensation call, long attempt) {
-    guard.require(
-        context.caller(), Permission.ISSUE, transactions.namespaces(context, transaction));
+    guard.require(context.caller(), Permission.ISSUE, transactions.scope(context, transaction));
     return compensations.register(context, transaction, call, attempt);
   }
 
   public CompensationStatus get(RequestContext context, String id) {
-    guard.requireReadOrIssue(context.caller(), compensations.namespaces(context, id));
+    guard.requireReadOrIssue(context.caller(), compensations.scope(context, id));
     return compensations.get(context, id);
   }
 
   public CompensationStatus retry(RequestContext context, String id) {
-    guard.require(context.caller(), Permission.MANAGE, compensations.namespaces(context, id));
+    guard.require(context.caller(), Permission.MANAGE, compensations.scope(context, id));
     return compensations.retry(context, id);
   }
 
   public CompensationStatus dismiss(RequestContext context, String id, String reason) {
-    guard.require(context.caller(), Permission.MANAGE, compensations.namespaces(context, id));
+    guard.require(context.caller(), Permission.MANAGE, compensations.scope(context, id));
     return compensations.dismiss(context, id, reason);
   }
 

@@ -1,6 +1,7 @@
 package io.tidemark.node.access.guard;
 
 import io.tidemark.access.Permission;
+import io.tidemark.core.transaction.TransactionScope;
 import io.tidemark.core.transaction.TransactionState;
 import io.tidemark.core.value.NamespaceName;
 import io.tidemark.node.register.transaction.OpenRequest;
@@ -8,7 +9,6 @@ import io.tidemark.node.register.transaction.OpenRequest.Item;
 import io.tidemark.node.register.transaction.TransactionService;
 import io.tidemark.node.register.transaction.TransactionService.Page;
 import io.tidemark.node.register.transaction.TransactionStatus;
-import io.tidemark.node.register.transaction.TransactionStatus.Numbers;
 import io.tidemark.node.service.Admission;
 import io.tidemark.node.service.request.RequestContext;
 import java.util.List;
@@ -17,7 +17,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Enforces namespace permissions on transactions, for every protocol. Changing a transaction
- * requires {@code issue} in all its namespaces; reading one requires {@code read} or {@code issue}.
+ * requires {@code issue} in its whole {@link TransactionScope}; reading one requires {@code read}
+ * or {@code issue}.
  */
 public final class GuardedTransactions {
 
@@ -45,24 +46,33 @@ public final class GuardedTransactions {
 
   public TransactionStatus commit(
       RequestContext context, String id, boolean afterRestore, long attempt) {
-    guard.require(context.caller(), Permission.ISSUE, transactions.namespaces(context, id));
+    guard.require(context.caller(), Permission.ISSUE, transactions.scope(context, id));
     return transactions.commit(context, id, afterRestore, attempt);
   }
 
   public TransactionStatus voidTransaction(
       RequestContext context, String id, String reason, long attempt) {
-    guard.require(context.caller(), Permission.ISSUE, transactions.namespaces(context, id));
+    requireVoidable(context, id);
     return transactions.voidTransaction(context, id, reason, attempt);
   }
 
   public TransactionStatus voidUnlessShared(
       RequestContext context, String id, String reason, long attempt) {
-    guard.require(context.caller(), Permission.ISSUE, transactions.namespaces(context, id));
+    requireVoidable(context, id);
     return transactions.voidUnlessShared(context, id, reason, attempt);
   }
 
+  /** Anyone may add to an early void, which binds only within the caller's own scope. */
+  private void requireVoidable(RequestContext context, String id) {
+    TransactionScope scope = transactions.scope(context, id);
+    guard.require(
+        context.caller(),
+        Permission.ISSUE,
+        scope.voiders().isEmpty() ? scope : TransactionScope.NONE);
+  }
+
   public TransactionStatus cancel(RequestContext context, String id, String reason) {
-    guard.require(context.caller(), Permission.ISSUE, transactions.namespaces(context, id));
+    guard.require(context.caller(), Permission.ISSUE, transactions.scope(context, id));
     return transactions.cancel(context, id, reason);
   }
 
@@ -71,8 +81,7 @@ public final class GuardedTransactions {
   }
 
   private TransactionStatus ifReadable(RequestContext context, TransactionStatus status) {
-    guard.requireReadOrIssue(
-        context.caller(), status.numbers().stream().map(Numbers::namespace).toList());
+    guard.requireReadOrIssue(context.caller(), status.scope());
     return status;
   }
 

@@ -57,12 +57,11 @@ record Ownership(View view, Caller caller, boolean stale) {
     return found;
   }
 
-  /** Returns the transaction that a UUID identifies, if the caller may read all its namespaces. */
+  /** Returns the transaction that a UUID identifies, if the caller may read it. */
   Optional<Owner> ofTransactionId(Kind kind, String id) {
     return renderings(kind, id).stream()
         .flatMap(text -> transaction(text).stream())
-        .filter(
-            row -> row.items().stream().allMatch(i -> caller.may(Permission.READ, i.namespace())))
+        .filter(row -> caller.mayReach(row.scope(), Permission.READ))
         .findFirst()
         .map(row -> of(null, row));
   }

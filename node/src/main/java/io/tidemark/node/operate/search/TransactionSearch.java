@@ -1,9 +1,9 @@
 package io.tidemark.node.operate.search;
 
 import io.tidemark.access.Permission;
-import io.tidemark.core.transaction.TransactionItem;
 import io.tidemark.core.transaction.TransactionKey;
 import io.tidemark.core.transaction.TransactionRecord;
+import io.tidemark.core.transaction.TransactionScope;
 import io.tidemark.core.value.NamespaceName;
 import io.tidemark.node.operate.search.SearchService.Match;
 import io.tidemark.node.register.transaction.TransactionPrinting;
@@ -11,8 +11,6 @@ import io.tidemark.node.service.request.Caller;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /** Looks a text up as the id or the ref of a transaction. Used by one thread, within one read. */
 final class TransactionSearch {
@@ -101,15 +99,8 @@ final class TransactionSearch {
             new TransactionPrinting(scope.printing()).status(scope.view(), caller, row, true)));
   }
 
-  /** The caller needs one of the permissions in each namespace of the transaction. */
   private boolean isVisible(TransactionRecord row, Permission... anyOf) {
-    List<NamespaceName> names = row.items().stream().map(TransactionItem::namespace).toList();
-    return namespace.map(names::contains).orElse(true)
-        && may(null, anyOf)
-        && names.stream().allMatch(name -> may(name, anyOf));
-  }
-
-  private boolean may(@Nullable NamespaceName name, Permission... anyOf) {
-    return Stream.of(anyOf).anyMatch(permission -> caller.may(permission, name));
+    TransactionScope its = row.scope();
+    return namespace.map(its.namespaces()::contains).orElse(true) && caller.mayReach(its, anyOf);
   }
 }

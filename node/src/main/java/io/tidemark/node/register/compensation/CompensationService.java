@@ -10,11 +10,10 @@ import io.tidemark.core.compensation.CompensationState;
 import io.tidemark.core.state.AgeRecord;
 import io.tidemark.core.state.View;
 import io.tidemark.core.transaction.TransactionAttempts;
-import io.tidemark.core.transaction.TransactionItem;
 import io.tidemark.core.transaction.TransactionKey;
 import io.tidemark.core.transaction.TransactionRecord;
+import io.tidemark.core.transaction.TransactionScope;
 import io.tidemark.core.transaction.TransactionState;
-import io.tidemark.core.value.NamespaceName;
 import io.tidemark.core.value.TenantId;
 import io.tidemark.node.log.ClientCommands;
 import io.tidemark.node.log.ClusterState;
@@ -78,25 +77,25 @@ public final class CompensationService {
 
   /**
    * Proposes a command only for a compensation that exists. Its id names one attempt of one
-   * transaction, so its namespaces can't change before the command is applied.
+   * transaction, so its scope can't change before the command is applied.
    */
   private CompensationStatus manage(
       RequestContext context, String id, Function<CompensationKey, CompensationCommand> command) {
-    var _ = find(context, id, List.of(Permission.MANAGE));
+    var _ = find(context, id, Permission.MANAGE);
     return decided(
         context, command.apply(CompensationKey.parse(context.tenant(), id).orElseThrow()));
   }
 
   /** Returns the status of a compensation. */
   public CompensationStatus get(RequestContext context, String id) {
-    return find(context, id, List.of(Permission.READ, Permission.ISSUE));
+    return find(context, id, Permission.READ, Permission.ISSUE);
   }
 
   /**
-   * Reads a compensation, if the caller has one of the permissions in each of its namespaces. It
-   * may have been added after the request was authorized.
+   * Reads a compensation, if the caller has one of the permissions for its transaction. It may have
+   * been added after the request was authorized.
    */
-  private CompensationStatus find(RequestContext context, String id, List<Permission> permissions) {
+  private CompensationStatus find(RequestContext context, String id, Permission... anyOf) {
     CompensationKey key =
         CompensationKey.parse(context.tenant(), id).orElseThrow(() -> unknown(id));
     return state.read(
@@ -105,14 +104,12 @@ public final class CompensationService {
           if (known == null) {
             throw unknown(id);
           }
-          for (NamespaceName name : namespaces(view, context.tenant(), known)) {
-            if (permissions.stream().noneMatch(each -> context.caller().may(each, name))) {
-              throw ProblemException.refused(
-                  Problem.Code.NOT_ALLOWED,
-                  "%s has no permission %s for namespace %s"
-                      .formatted(
-                          context.caller().principal(), permissions.getFirst().word(), name));
-            }
+          TransactionScope scope = scope(view, context.tenant(), known);
+          if (!context.caller().mayReach(scope, anyOf)) {
+            throw ProblemException.refused(
+                Problem.Code.NOT_ALLOWED,
+                "the transaction of compensation %s needs the permission %s for %s"
+                    .formatted(id, anyOf[0].word(), scope.describe()));
           }
           return status(view, key, known, true);
         });
@@ -124,24 +121,22 @@ public final class CompensationService {
   }
 
   /**
-   * Returns the namespaces of the compensation's transaction, or none if the compensation doesn't
-   * exist. They are used for authorization, and never change.
+   * Returns the scope of the compensation's transaction, or none if the compensation doesn't exist.
+   * It is used for authorization, and never changes.
    */
-  public List<NamespaceName> namespaces(RequestContext context, String id) {
+  public TransactionScope scope(RequestContext context, String id) {
     return state.read(
         view ->
             CompensationKey.parse(context.tenant(), id)
                 .map(key -> view.table(CompensationRecord.TABLE).get(key))
-                .map(known -> namespaces(view, context.tenant(), known))
-                .orElse(List.of()));
+                .map(known -> scope(view, context.tenant(), known))
+                .orElse(TransactionScope.NONE));
   }
 
-  static List<NamespaceName> namespaces(View view, TenantId tenant, CompensationRecord known) {
+  static TransactionScope scope(View view, TenantId tenant, CompensationRecord known) {
     TransactionRecord transaction =
         view.table(TransactionRecord.TABLE).get(new TransactionKey(tenant, known.transaction()));
-    return transaction == null
-        ? List.of()
-        : transaction.items().stream().map(TransactionItem::namespace).distinct().toList();
+    return transaction == null ? TransactionScope.NONE : transaction.scope();
   }
 
   /**
@@ -221,8 +216,7 @@ public final class CompensationService {
   }
 
   private static boolean isVisibleTo(View view, Caller caller, CompensationRecord known) {
-    return namespaces(view, caller.tenant(), known).stream()
-        .allMatch(namespace -> caller.may(Permission.READ, namespace));
+    return caller.mayReach(scope(view, caller.tenant(), known), Permission.READ);
   }
 
   private CompensationStatus decided(RequestContext context, CompensationCommand command) {

@@ -5,7 +5,7 @@ import io.tidemark.core.compensation.CompensationRecord;
 import io.tidemark.core.compensation.CompensationState;
 import io.tidemark.core.compensation.CompensationTurn;
 import io.tidemark.core.state.View;
-import io.tidemark.core.value.NamespaceName;
+import io.tidemark.core.transaction.TransactionScope;
 import io.tidemark.core.value.TenantId;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -26,10 +26,10 @@ public final class FailingCalls {
   /**
    * A compensation that keeps failing.
    *
-   * @param namespaces those of its transaction, which decide who may read it
+   * @param scope that of its transaction, which decides who may read it
    */
   public record FailingCall(
-      CompensationKey key, String transaction, List<NamespaceName> namespaces, int failures) {}
+      CompensationKey key, String transaction, TransactionScope scope, int failures) {}
 
   /** Returns those among the calls that are due next, in all tenants, the most failures first. */
   public static List<FailingCall> find(View view) {
@@ -44,7 +44,7 @@ public final class FailingCalls {
             new FailingCall(
                 key,
                 known.transaction(),
-                CompensationService.namespaces(view, key.tenant(), known),
+                CompensationService.scope(view, key.tenant(), known),
                 failures(known)));
       }
     }

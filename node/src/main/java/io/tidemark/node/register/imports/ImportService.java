@@ -7,9 +7,9 @@ import io.tidemark.core.register.ImportCheck;
 import io.tidemark.core.register.ImportRow;
 import io.tidemark.core.register.RegisterCommand;
 import io.tidemark.core.register.RegisterOutcome;
+import io.tidemark.core.state.AgeRecord;
 import io.tidemark.core.state.View;
 import io.tidemark.core.transaction.IssueScope;
-import io.tidemark.core.transaction.TransactionItem;
 import io.tidemark.core.transaction.TransactionKey;
 import io.tidemark.core.transaction.TransactionRecord;
 import io.tidemark.core.transaction.TransactionState;
@@ -185,20 +185,17 @@ public final class ImportService {
                 .formatted(other));
       }
     }
-    Optional<String> foreign = foreignTransaction(view, context, namespace, rows);
+    Optional<TransactionRecord> foreign = foreignTransaction(view, context, namespace, rows);
     if (foreign.isPresent()) {
       throw ProblemException.refused(
           Problem.Code.NOT_ALLOWED,
-          "importing would end transaction %s, which was open in the backup; use a key that may issue in all of its namespaces"
-              .formatted(foreign.get()));
+          "importing would end transaction %s, which has expired or was open in a backup; use a key that may issue in %s"
+              .formatted(foreign.get().id(), foreign.get().scope().describe()));
     }
   }
 
-  /**
-   * Returns an undecided transaction of the rows that the caller could not commit. Only a restore
-   * makes a transaction undecided, so none can appear between this check and the import.
-   */
-  private static Optional<String> foreignTransaction(
+  /** Returns a transaction outside the caller's scope that the rows would commit or replace. */
+  private static Optional<TransactionRecord> foreignTransaction(
       View view, RequestContext context, NamespaceRecord namespace, List<Row> rows) {
     return rows.stream()
         .map(Row::transaction)
@@ -207,15 +204,13 @@ public final class ImportService {
             id ->
                 view.table(TransactionRecord.TABLE).get(new TransactionKey(namespace.tenant(), id)))
         .filter(Objects::nonNull)
-        .filter(known -> known.state() == TransactionState.UNKNOWN)
-        .filter(
-            known ->
-                known.items().stream()
-                    .map(TransactionItem::namespace)
-                    .filter(name -> !name.equals(namespace.name()))
-                    .anyMatch(name -> !context.caller().may(Permission.ISSUE, name)))
-        .map(TransactionRecord::id)
+        .filter(known -> isReplaceable(known.stateAt(AgeRecord.servedMillis(view))))
+        .filter(known -> !context.caller().mayReach(known.scope(), Permission.ISSUE))
         .findFirst();
+  }
+
+  private static boolean isReplaceable(TransactionState state) {
+    return state == TransactionState.UNKNOWN || state == TransactionState.EXPIRED;
   }
 
   private RegisterOutcome.Imported check(Batch batch) {

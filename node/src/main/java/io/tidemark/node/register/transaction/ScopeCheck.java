@@ -3,6 +3,8 @@ package io.tidemark.node.register.transaction;
 import io.tidemark.core.command.Outcome.Rejected;
 import io.tidemark.core.transaction.IssueScope;
 import io.tidemark.core.transaction.TransactionAttempts;
+import io.tidemark.core.transaction.TransactionCommand;
+import io.tidemark.core.transaction.TransactionCommand.Wanted;
 import io.tidemark.core.transaction.TransactionKey;
 import io.tidemark.core.transaction.TransactionRecord;
 import io.tidemark.core.transaction.TransactionRules;
@@ -11,6 +13,7 @@ import io.tidemark.node.log.ClusterState;
 import io.tidemark.node.service.request.Caller;
 import io.tidemark.node.service.request.ProblemException;
 import io.tidemark.node.service.request.RequestContext;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -62,6 +65,23 @@ public final class ScopeCheck {
   /** Returns the namespaces in which the caller may issue. */
   public static IssueScope scopeOf(Caller caller) {
     return caller.open() ? IssueScope.ALL : IssueScope.of(caller.grants());
+  }
+
+  /**
+   * Returns the command that opens a transaction, with the scopes that the feature level allows.
+   */
+  TransactionCommand.Reserve opening(
+      Caller caller, String id, List<Wanted> wanted, OpenRequest request) {
+    boolean hasOwners = state.featureLevel() >= FeatureLevel.TRANSACTION_OWNERS;
+    IssueScope scope = scopeOf(caller);
+    return new TransactionCommand.Reserve(
+        id,
+        wanted,
+        request.ref(),
+        request.life().toMillis(),
+        request.compensations(),
+        hasOwners && !scope.equals(IssueScope.ALL) ? scope : IssueScope.UNSTATED,
+        hasOwners && wanted.isEmpty() ? IssueScope.of(caller.grants()) : IssueScope.UNSTATED);
   }
 
   /**

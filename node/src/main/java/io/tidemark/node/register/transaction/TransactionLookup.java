@@ -1,5 +1,6 @@
 package io.tidemark.node.register.transaction;
 
+import io.tidemark.access.Permission;
 import io.tidemark.core.command.Outcome.Rejected;
 import io.tidemark.core.namespace.NamespaceRecord;
 import io.tidemark.core.namespace.SequenceRule;
@@ -107,12 +108,9 @@ final class TransactionLookup {
       return find(caller.tenant(), id);
     }
     Optional<TransactionRecord> seen = lastSeen(caller.tenant(), id);
-    IssueScope scope = ScopeCheck.scopeOf(caller);
-    return scope.equals(IssueScope.ALL)
+    return ScopeCheck.scopeOf(caller).equals(IssueScope.ALL)
         ? seen
-        : seen.filter(
-                row ->
-                    row.items().stream().map(TransactionItem::namespace).allMatch(scope::includes))
+        : seen.filter(row -> caller.mayReach(row.scope(), Permission.ISSUE))
             .or(() -> current(caller.tenant(), id));
   }
 

@@ -62,6 +62,7 @@ public final class TransactionPrinting {
         row.ending().reason(),
         PersonRecord.resolve(view, row.ending().by()),
         row.items().stream().map(item -> numbers(view, caller, item)).toList(),
+        row.scope(),
         replayed,
         List.of());
   }

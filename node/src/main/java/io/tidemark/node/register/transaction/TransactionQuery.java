@@ -209,6 +209,6 @@ record TransactionQuery(
   }
 
   private boolean isVisible(TransactionRecord row) {
-    return row.items().stream().allMatch(item -> caller.may(Permission.READ, item.namespace()));
+    return caller.mayReach(row.scope(), Permission.READ);
   }
 }

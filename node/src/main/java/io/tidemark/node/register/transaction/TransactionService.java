@@ -9,10 +9,10 @@ import io.tidemark.core.transaction.TransactionAttempts;
 import io.tidemark.core.transaction.TransactionCommand;
 import io.tidemark.core.transaction.TransactionCommand.Place;
 import io.tidemark.core.transaction.TransactionCommand.Wanted;
-import io.tidemark.core.transaction.TransactionItem;
 import io.tidemark.core.transaction.TransactionKey;
 import io.tidemark.core.transaction.TransactionOutcome.TransactionStored;
 import io.tidemark.core.transaction.TransactionRecord;
+import io.tidemark.core.transaction.TransactionScope;
 import io.tidemark.core.transaction.TransactionState;
 import io.tidemark.core.value.NamespaceName;
 import io.tidemark.core.value.TenantId;
@@ -202,9 +202,7 @@ public final class TransactionService {
     }
     List<String> warnings = new ArrayList<>(places.warnings(context, opening.items()));
     List<String> whileOpen = dates.warnings(context, opening);
-    Command command =
-        new TransactionCommand.Reserve(
-            id, wanted, opening.ref(), opening.life().toMillis(), opening.compensations());
+    Command command = scopes.opening(context.caller(), id, wanted, opening);
     boolean dated = opening.items().stream().anyMatch(item -> item.date() != null);
     TransactionStatus status = decidedInPeriod(context, command, opening.items(), dated);
     List<String> ignored =
@@ -384,14 +382,14 @@ public final class TransactionService {
   }
 
   /**
-   * Returns the namespaces in which a change of a transaction must be authorized. There are none if
-   * it doesn't exist, and may be none if the caller may issue everywhere.
+   * Returns the scope in which a change of a transaction must be authorized. There is none if it
+   * doesn't exist, and may be none if the caller may issue everywhere.
    */
-  public List<NamespaceName> namespaces(RequestContext context, String id) {
+  public TransactionScope scope(RequestContext context, String id) {
     return lookup
         .toAuthorize(context.caller(), id)
-        .map(known -> known.items().stream().map(TransactionItem::namespace).distinct().toList())
-        .orElse(List.of());
+        .map(TransactionRecord::scope)
+        .orElse(TransactionScope.NONE);
   }
 
   /**

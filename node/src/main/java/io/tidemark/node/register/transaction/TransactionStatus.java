@@ -1,6 +1,7 @@
 package io.tidemark.node.register.transaction;
 
 import io.tidemark.core.transaction.TransactionAttempts;
+import io.tidemark.core.transaction.TransactionScope;
 import io.tidemark.core.transaction.TransactionState;
 import io.tidemark.core.value.DocumentId;
 import io.tidemark.core.value.NamespaceName;
@@ -16,6 +17,7 @@ import java.util.Optional;
  * @param ended when it ended, in replicated time
  * @param reason why it was voided or cancelled; may be empty
  * @param by the principal that ended it or, until then, the one that opened it
+ * @param scope decides who may see it
  * @param replayed whether the request was a replay and changed nothing
  * @param warnings what the request that opened it probably did not intend
  */
@@ -30,12 +32,14 @@ public record TransactionStatus(
     String reason,
     String by,
     List<Numbers> numbers,
+    TransactionScope scope,
     boolean replayed,
     List<String> warnings) {
 
   TransactionStatus withWarnings(List<String> others) {
     return new TransactionStatus(
-        id, attempt, state, ref, opened, expires, ended, reason, by, numbers, replayed, others);
+        id, attempt, state, ref, opened, expires, ended, reason, by, numbers, scope, replayed,
+        others);
   }
 
   /**

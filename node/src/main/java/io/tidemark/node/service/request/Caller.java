@@ -3,6 +3,7 @@ package io.tidemark.node.service.request;
 import io.tidemark.access.Grants;
 import io.tidemark.access.Permission;
 import io.tidemark.access.Principal;
+import io.tidemark.core.transaction.TransactionScope;
 import io.tidemark.core.value.NamespaceName;
 import io.tidemark.core.value.TenantId;
 import org.jspecify.annotations.Nullable;
@@ -91,6 +92,13 @@ public record Caller(
    */
   public boolean may(Permission permission, @Nullable NamespaceName namespace) {
     return open || grants.allow(permission, namespace == null ? null : namespace.value());
+  }
+
+  /**
+   * Returns whether one of the permissions extends to a transaction, without recording a denial.
+   */
+  public boolean mayReach(TransactionScope transaction, Permission... anyOf) {
+    return open || transaction.isWithin(grants.namespaces(anyOf));
   }
 
   /** Returns whether the caller may be shown the IDs of a namespace. */
