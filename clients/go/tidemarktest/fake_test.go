@@ -69,6 +69,7 @@ func TestAnExpiredAttemptIsCompensatedAndLockedOut(t *testing.T) {
 	wantEqual(t, fake.Expire(order.ID), true)
 	next := must(client.Begin(ctx, order))
 	wantEqual(t, code(client.Commit(ctx, stalled)), tidemark.CodeTransactionEnded)
+	wantEqual(t, code(client.Commit(ctx, tidemark.Transaction{ID: order.ID})), tidemark.CodeTransactionEnded)
 	must(client.Commit(ctx, next))
 	wantEqual(t, fake.Compensations(), []Compensation{{"cp_1", "order", "url", "[1]", true}})
 }

@@ -53,6 +53,7 @@ type transaction struct {
 	tidemark.Transaction
 
 	shared        bool
+	reopened      bool
 	documents     []*tidemark.Document
 	compensations []*Compensation
 }
@@ -114,6 +115,7 @@ func (f *Fake) open(r *http.Request, req openRequest) (*transaction, *problem) {
 		Reserved:  req.Reserve,
 		Attempt:   strconv.Itoa(f.serial),
 	}}
+	tx.reopened = f.transactions[id] != nil
 	f.assignIDs(tx, tidemark.NumberAtReserve)
 	f.transactions[id] = tx
 	return tx, nil
@@ -133,20 +135,29 @@ type attemptRequest struct {
 	Body                 json.RawMessage
 }
 
-func (f *Fake) findTransaction(r *http.Request, req attemptRequest) (*transaction, *problem) {
+func (f *Fake) findTransaction(r *http.Request, _ struct{}) (*transaction, *problem) {
 	id := r.PathValue("id")
 	tx := f.transactions[id]
 	if tx == nil {
 		return nil, refuse(404, tidemark.CodeTransactionNotFound, "there is no transaction %s", id)
 	}
-	if req.Attempt != "" && req.Attempt != tx.Attempt {
-		return nil, refuse(409, tidemark.CodeTransactionEnded, "attempt %s of transaction %s has expired", req.Attempt, id)
+	return tx, nil
+}
+
+// ownAttempt returns the latest attempt. The request must name it, unless it is the first.
+func (f *Fake) ownAttempt(r *http.Request, req attemptRequest) (*transaction, *problem) {
+	tx, failure := f.findTransaction(r, struct{}{})
+	if failure != nil {
+		return nil, failure
+	}
+	if req.Attempt != tx.Attempt && (req.Attempt != "" || tx.reopened) {
+		return nil, refuse(409, tidemark.CodeTransactionEnded, "transaction %s was reopened; send the attempt of your own opening", tx.ID)
 	}
 	return tx, nil
 }
 
 func (f *Fake) commit(r *http.Request, req attemptRequest) (*transaction, *problem) {
-	tx, failure := f.findTransaction(r, req)
+	tx, failure := f.ownAttempt(r, req)
 	if failure != nil {
 		return nil, failure
 	}
@@ -170,7 +181,7 @@ func (f *Fake) void(r *http.Request, req attemptRequest) (*transaction, *problem
 	if id := r.PathValue("id"); f.transactions[id] == nil && req.Attempt == "" {
 		f.transactions[id] = &transaction{Transaction: tidemark.Transaction{ID: id, State: tidemark.TransactionOpen}}
 	}
-	tx, failure := f.findTransaction(r, req)
+	tx, failure := f.ownAttempt(r, req)
 	if failure != nil {
 		return nil, failure
 	}
@@ -184,7 +195,7 @@ func (f *Fake) void(r *http.Request, req attemptRequest) (*transaction, *problem
 }
 
 func (f *Fake) cancelTransaction(r *http.Request, req attemptRequest) (*transaction, *problem) {
-	tx, failure := f.findTransaction(r, req)
+	tx, failure := f.findTransaction(r, struct{}{})
 	if failure != nil {
 		return nil, failure
 	}
@@ -195,7 +206,7 @@ func (f *Fake) cancelTransaction(r *http.Request, req attemptRequest) (*transact
 }
 
 func (f *Fake) addCompensation(r *http.Request, req attemptRequest) (object, *problem) {
-	tx, failure := f.findTransaction(r, req)
+	tx, failure := f.ownAttempt(r, req)
 	if failure != nil {
 		return nil, failure
 	}

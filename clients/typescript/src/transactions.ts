@@ -33,7 +33,7 @@ export interface TransactionOptions extends CallOptions {
 /** Identifies one opening, so that a stalled worker can't end the transaction of its successor. */
 export interface TransactionAttempt {
   id: string;
-  /** Null matches any attempt. */
+  /** Null is refused once the transaction has been reopened. */
   attempt: string | null;
 }
 

@@ -61,6 +61,7 @@ test("an expired transaction is reopened as another attempt", async (t) => {
   t.mock.timers.tick(900_000);
   const next = await transactions.open(order);
   await assert.rejects(transactions.commit(stalled), ended);
+  await assert.rejects(transactions.commit({ id: next.id, attempt: null }), ended);
   assert.deepEqual((await transactions.commit(next)).ids("invoices"), ["1"]);
 });
 

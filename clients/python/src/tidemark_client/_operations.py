@@ -110,13 +110,19 @@ class Operations:
         return await self._cluster.find(path, wire.transaction, ErrorCode.TRANSACTION_NOT_FOUND)
 
     async def commit_transaction(self, id: str, *, attempt: str | None = None) -> Transaction:
-        """Commits outside a block, for example to repeat a commit whose outcome is unknown."""
+        """Commits outside a block, for example to repeat a commit whose outcome is unknown.
+
+        Pass the `attempt` of your own opening. A reopened transaction is refused without it.
+        """
         return await end_transaction(self._cluster, id, "commit", attempt=attempt)
 
     async def void_transaction(
         self, id: str, reason: str | None = None, *, attempt: str | None = None
     ) -> Transaction:
-        """Aborts a transaction outside a block, which starts its compensations."""
+        """Aborts a transaction outside a block, which starts its compensations.
+
+        Pass the `attempt` of your own opening. A reopened transaction is refused without it.
+        """
         return await end_transaction(self._cluster, id, "void", attempt=attempt, reason=reason)
 
     async def cancel_transaction(self, id: str, reason: str | None = None) -> Transaction:

@@ -18,6 +18,7 @@ interface Attempt {
   items: (Item & { ids: string[] | null })[];
   documents: Document[];
   shared: boolean;
+  reopened: boolean;
 }
 
 export class FakeTransactions {
@@ -58,6 +59,7 @@ export class FakeTransactions {
       })),
       documents: [],
       shared: false,
+      reopened: known !== undefined,
     };
     this.#current.set(id, attempt);
     return show(attempt);
@@ -68,7 +70,7 @@ export class FakeTransactions {
   }
 
   commit(id: string, body: Body): TransactionData {
-    const attempt = this.#inState(id, body, "open", "committed");
+    const attempt = inState(this.#own(id, body), "open", "committed");
     if (attempt.view.state === "open") {
       for (const item of attempt.items) {
         item.ids ??= this.#register.take(item);
@@ -80,12 +82,12 @@ export class FakeTransactions {
 
   void(id: string, body: Body, unlessShared: boolean): TransactionData {
     if (!this.#current.has(id) && !body.attempt) this.open(id, {});
-    const attempt = this.#inState(id, body, "open", "expired", "voided");
+    const attempt = inState(this.#own(id, body), "open", "expired", "voided");
     return unlessShared && attempt.shared ? show(attempt) : end(attempt, "voided", body.reason);
   }
 
   cancel(id: string, body: Body): TransactionData {
-    const attempt = this.#inState(id, body, "committed", "cancelled");
+    const attempt = inState(this.#get(id), "committed", "cancelled");
     for (const document of attempt.documents) this.#register.cancel(document, body.reason);
     return end(attempt, "cancelled", body.reason);
   }
@@ -98,7 +100,7 @@ export class FakeTransactions {
   }
 
   compensate(transaction: string, request: Body): { id: string } {
-    const owner = this.#inState(transaction, request, "open");
+    const owner = inState(this.#own(transaction, request), "open");
     const { url, body = {} } = request;
     const known = this.#compensations.find(
       (each) => each.owner === owner && each.url === url && isDeepStrictEqual(each.body, body),
@@ -122,14 +124,21 @@ export class FakeTransactions {
     return found;
   }
 
-  #inState(id: string, body: Body, ...states: TransactionState[]): Attempt {
+  /** Returns the current attempt. The request must name it, unless it is the first. */
+  #own(id: string, body: Body): Attempt {
     const found = this.#get(id);
-    if (body.attempt && body.attempt !== found.view.attempt) {
-      throw new Refusal(409, "transaction_ended", `transaction ${id} has a later attempt`);
+    if (body.attempt ? body.attempt !== found.view.attempt : found.reopened) {
+      const detail = `transaction ${id} was reopened; send the attempt of your own opening`;
+      throw new Refusal(409, "transaction_ended", detail);
     }
-    if (states.includes(stateOf(found))) return found;
-    throw new Refusal(409, "transaction_ended", `transaction ${id} is ${found.view.state}`);
+    return found;
   }
+}
+
+function inState(attempt: Attempt, ...states: TransactionState[]): Attempt {
+  const state = stateOf(attempt);
+  if (states.includes(state)) return attempt;
+  throw new Refusal(409, "transaction_ended", `transaction ${attempt.view.id} is ${state}`);
 }
 
 /** Expires the attempt if its time has come. */

@@ -114,12 +114,15 @@ public final class AsyncTidemarkClient {
     return commit(opened.id(), opened.attempt());
   }
 
-  /** Commits a stored {@link Transaction#attempt()}; an empty attempt matches any. */
+  /** Commits a stored {@link Transaction#attempt()}; an empty one means the first attempt. */
   public CompletableFuture<Transaction> commit(String id, String attempt) {
     return end(id, "/commit", attempt, "");
   }
 
-  /** Commits the current attempt of a transaction and assigns its numbers. */
+  /**
+   * Commits a transaction and assigns its numbers. Fails with {@code transaction_ended} if it has
+   * ever been reopened, so prefer {@link #commit(Transaction)}.
+   */
   public CompletableFuture<Transaction> commit(String id) {
     return commit(id, "");
   }
@@ -132,12 +135,12 @@ public final class AsyncTidemarkClient {
     return voidTransaction(opened.id(), opened.attempt(), reason);
   }
 
-  /** Voids a stored {@link Transaction#attempt()}; an empty attempt matches any. */
+  /** Voids a stored {@link Transaction#attempt()}; an empty one means the first attempt. */
   public CompletableFuture<Transaction> voidTransaction(String id, String attempt, String reason) {
     return end(id, "/void", attempt, reason);
   }
 
-  /** Voids the current attempt of a transaction. */
+  /** Voids a transaction. Fails with {@code transaction_ended} if it has ever been reopened. */
   public CompletableFuture<Transaction> voidTransaction(String id, String reason) {
     return voidTransaction(id, "", reason);
   }

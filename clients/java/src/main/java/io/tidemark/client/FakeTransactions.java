@@ -33,6 +33,7 @@ final class FakeTransactions {
     State state = State.OPEN;
     String reason = "";
     boolean shared;
+    boolean reopened;
 
     Attempt(String id, String number, JsonObject request) throws MalformedResponseException {
       this.id = id;
@@ -74,14 +75,10 @@ final class FakeTransactions {
     return FakeProblem.of(409, "transaction_ended", "transaction " + id + " " + how);
   }
 
-  /** Returns the latest attempt, which must have the given number unless that is empty. */
-  private Attempt find(String id, String number) {
+  private Attempt find(String id) {
     Attempt attempt = latest.get(id);
     if (attempt == null) {
       throw FakeProblem.of(404, "transaction_not_found", "there is no transaction " + id);
-    }
-    if (!number.isEmpty() && !number.equals(attempt.number)) {
-      throw ended(id, "has expired and was opened again");
     }
     if (attempt.state == State.OPEN && attempt.expiresAt.isBefore(Instant.now())) {
       attempt.state = State.EXPIRED;
@@ -89,8 +86,18 @@ final class FakeTransactions {
     return attempt;
   }
 
+  /** Returns the latest attempt. The request must name it, unless it is the first. */
+  private Attempt findOwn(String id, JsonObject request) throws MalformedResponseException {
+    Attempt attempt = find(id);
+    String named = request.text("attempt");
+    if (named.isEmpty() ? attempt.reopened : !named.equals(attempt.number)) {
+      throw ended(id, "has expired and was opened again; send the attempt of your own opening");
+    }
+    return attempt;
+  }
+
   Object status(String id) throws MalformedResponseException {
-    return find(id, "").json();
+    return find(id).json();
   }
 
   Object openUnnamed(String key, JsonObject request) throws MalformedResponseException {
@@ -102,8 +109,8 @@ final class FakeTransactions {
     if (!id.matches("[\\w.-]{1,64}")) {
       throw FakeProblem.invalid("an id has 1 to 64 letters, digits, dots, dashes or underscores");
     }
-    if (latest.containsKey(id) && find(id, "").state != State.EXPIRED) {
-      return join(find(id, ""), request);
+    if (latest.containsKey(id) && find(id).state != State.EXPIRED) {
+      return join(find(id), request);
     }
     for (JsonObject item : request.objects("reserve")) {
       register.check(item);
@@ -113,7 +120,7 @@ final class FakeTransactions {
       boolean atOnce = item.text("number_at").equals("reserve");
       attempt.items.add(new Item(item, atOnce ? register.take(item) : new ArrayList<>()));
     }
-    latest.put(id, attempt);
+    attempt.reopened = latest.put(id, attempt) != null;
     return attempt.json();
   }
 
@@ -148,7 +155,7 @@ final class FakeTransactions {
   }
 
   Object commit(String id, JsonObject request) throws MalformedResponseException {
-    Attempt attempt = find(id, request.text("attempt"));
+    Attempt attempt = findOwn(id, request);
     attempt.require(State.OPEN, State.COMMITTED);
     if (attempt.state == State.OPEN) {
       for (Item item : attempt.items) {
@@ -167,7 +174,7 @@ final class FakeTransactions {
     if (request.text("attempt").isEmpty()) {
       latest.putIfAbsent(id, new Attempt(id, "", request));
     }
-    Attempt attempt = find(id, request.text("attempt"));
+    Attempt attempt = findOwn(id, request);
     attempt.require(State.OPEN, State.EXPIRED, State.VOIDED);
     if (attempt.state != State.VOIDED && !(unlessShared && attempt.shared)) {
       attempt.state = State.VOIDED;
@@ -177,7 +184,7 @@ final class FakeTransactions {
   }
 
   Object cancel(String id, JsonObject request) throws MalformedResponseException {
-    Attempt attempt = find(id, "");
+    Attempt attempt = find(id);
     attempt.require(State.COMMITTED, State.CANCELLED);
     if (attempt.state == State.COMMITTED) {
       attempt.state = State.CANCELLED;
@@ -192,7 +199,7 @@ final class FakeTransactions {
   }
 
   Object addCompensation(String id, JsonObject request) throws MalformedResponseException {
-    Attempt attempt = find(id, request.text("attempt"));
+    Attempt attempt = findOwn(id, request);
     attempt.require(State.OPEN);
     Compensation added = new Compensation(request.text("url"), request.text("body"));
     return Map.of(
@@ -200,6 +207,6 @@ final class FakeTransactions {
   }
 
   List<Compensation> compensations(String id) {
-    return List.copyOf(find(id, "").compensations.keySet());
+    return List.copyOf(find(id).compensations.keySet());
   }
 }

@@ -248,12 +248,15 @@ public final class TidemarkClient implements AutoCloseable {
     return commit(opened.id(), opened.attempt());
   }
 
-  /** Commits a stored {@link Transaction#attempt()}; an empty attempt matches any. */
+  /** Commits a stored {@link Transaction#attempt()}; an empty one means the first attempt. */
   public Transaction commit(String id, String attempt) {
     return Waiting.await(async.commit(id, attempt));
   }
 
-  /** Commits the current attempt of a transaction and assigns its numbers. */
+  /**
+   * Commits a transaction and assigns its numbers. Fails with {@code transaction_ended} if it has
+   * ever been reopened, so prefer {@link #commit(Transaction)}.
+   */
   public Transaction commit(String id) {
     return Waiting.await(async.commit(id));
   }
@@ -266,12 +269,12 @@ public final class TidemarkClient implements AutoCloseable {
     return voidTransaction(opened.id(), opened.attempt(), reason);
   }
 
-  /** Voids a stored {@link Transaction#attempt()}; an empty attempt matches any. */
+  /** Voids a stored {@link Transaction#attempt()}; an empty one means the first attempt. */
   public Transaction voidTransaction(String id, String attempt, String reason) {
     return Waiting.await(async.voidTransaction(id, attempt, reason));
   }
 
-  /** Voids the current attempt of a transaction. */
+  /** Voids a transaction. Fails with {@code transaction_ended} if it has ever been reopened. */
   public Transaction voidTransaction(String id, String reason) {
     return Waiting.await(async.voidTransaction(id, reason));
   }

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 
 final class FakeTidemarkTest {
   private final FakeTidemark fake = new FakeTidemark();
@@ -47,6 +48,22 @@ final class FakeTidemarkTest {
         .list(DocumentFilter.all().newestFirst().pageSize(1))
         .forEach(each -> listed.add(each.id()));
     assertEquals(List.of("2", "1"), listed);
+  }
+
+  @Test
+  @Timeout(30)
+  void aReopenedTransactionNeedsItsAttempt() throws InterruptedException {
+    TransactionRequest order = TransactionRequest.named("a").numbers("invoices", 1);
+    client.reserve(order.timeToLive(Duration.ofSeconds(1)));
+    while (client.transaction("a").orElseThrow().state() != Transaction.State.EXPIRED) {
+      Thread.sleep(50);
+    }
+    Transaction reopened = client.reserve(order);
+
+    assertEquals("transaction_ended", code(() -> client.commit("a")));
+    assertEquals("transaction_ended", code(() -> client.voidTransaction("a", "declined")));
+    assertEquals(List.of("1"), client.commit(reopened).ids("invoices"));
+    assertEquals(Transaction.State.CANCELLED, client.cancel("a", "returned").state());
   }
 
   @Test
