@@ -232,6 +232,17 @@ final class AdviceWorksTest {
   }
 
   @Test
+  void aSharedAttemptIsVoidedOnlyByForce() {
+    node.ok("tx reserve --id twice" + SHOP);
+    node.ok("tx reserve --id twice" + SHOP);
+    assertTrue(node.error("tx void twice" + SHOP).contains("add --force"));
+    assertEquals("open", node.json("tx show twice" + SHOP).path("state").asText());
+
+    node.ok("tx void twice --force" + SHOP);
+    assertTrue(node.error("tx reserve --id twice" + SHOP).contains("use another --id"));
+  }
+
+  @Test
   void documentsAreFoundCancelledAndExplained() throws IOException {
     sequence("parcels", "mode=gapless template=P{series}-{seq}");
     node.ok("tx reserve parcels:east=2 --id both" + SHOP);

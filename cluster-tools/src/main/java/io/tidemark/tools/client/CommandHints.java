@@ -81,6 +81,9 @@ public final class CommandHints {
         "use --key or --ref, or a transaction ('tidemark tx')");
     words.put("kind=KIND' and {\"kind\":\"uuid7\"}", "kind=uuid7'");
     words.put("\"never_issued\": true", "--never-issued");
+    words.put(
+        "send the attempt that your own opening returned",
+        "give the --attempt that your own 'tx reserve' printed");
     words.put("commit it with after_restore", "commit it with --after-restore");
     words.put(", sent as Authorization: Bearer tmk_...", "");
     words.put(": Authorization: Bearer tmk_...", "");

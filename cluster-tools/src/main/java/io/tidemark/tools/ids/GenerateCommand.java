@@ -9,6 +9,7 @@ import io.tidemark.tools.client.ApiCall;
 import io.tidemark.tools.client.ApiResult;
 import io.tidemark.tools.client.ClientOptions;
 import io.tidemark.tools.client.ClientOptions.Output;
+import io.tidemark.tools.client.Failure;
 import io.tidemark.tools.output.CommandOutput;
 import java.io.PrintWriter;
 import java.util.List;
@@ -115,11 +116,23 @@ public final class GenerateCommand implements Callable<Integer> {
     ApiCall call =
         new ApiCall("POST", "/v1/generate", body, plain ? "text/plain" : "application/json", true);
     ApiResult result = client.call(key == null ? call : call.withHeader("Idempotency-Key", key));
-    if (!json && !plain && result instanceof ApiResult.Response response && response.succeeded()) {
-      printDocument(response.as(GeneratedIds.class));
-      return ExitCode.OK.code();
+    if (plain || !(result instanceof ApiResult.Response response) || !response.succeeded()) {
+      return CommandOutput.print(spec, result);
     }
-    return CommandOutput.print(spec, result);
+    GeneratedIds generated = response.as(GeneratedIds.class);
+    if (json) {
+      CommandOutput.print(spec, response.text());
+    } else {
+      printDocument(generated);
+    }
+    return generated.state() == null
+        ? ExitCode.OK.code()
+        : CommandOutput.fail(
+            spec,
+            Failure.of(
+                ExitCode.CONFLICT,
+                "the document is %s; use another --ref or --key for a new ID"
+                    .formatted(generated.state())));
   }
 
   private void printDocument(GeneratedIds generated) {
@@ -127,10 +140,6 @@ public final class GenerateCommand implements Callable<Integer> {
     CommandOutput.print(
         spec, ids == null ? Objects.requireNonNull(generated.id()) : String.join("\n", ids));
     PrintWriter err = spec.commandLine().getErr();
-    if (generated.state() != null) {
-      err.printf(
-          "warning: the document %s is %s; use another ref for a new ID%n", ref, generated.state());
-    }
     if (generated.warnings() != null) {
       generated.warnings().forEach(warning -> err.println("warning: " + warning));
     }

@@ -10,8 +10,8 @@ public final class AttemptOption {
       names = "--attempt",
       paramLabel = "ATTEMPT",
       description =
-          "The attempt that 'tx reserve' printed. The command is refused if the transaction has"
-              + " expired and been opened again since.")
+          "The attempt that 'tx reserve' printed. Required once the transaction has expired"
+              + " and been opened again; an earlier attempt is then refused.")
   private @Nullable String attempt;
 
   /** Returns the attempt; null if none was given. */

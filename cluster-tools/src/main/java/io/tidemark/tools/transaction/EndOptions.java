@@ -1,12 +1,10 @@
 package io.tidemark.tools.transaction;
 
 import io.tidemark.tools.client.ApiCall;
-import io.tidemark.tools.client.ClientOptions;
 import io.tidemark.tools.client.DryRunOption;
 import io.tidemark.tools.client.MayBeEmpty;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -29,10 +27,8 @@ final class EndOptions {
     return reason;
   }
 
-  /** Sends the request and returns the exit code. */
-  int end(CommandSpec spec, ClientOptions client, String action, Record body) {
-    ApiCall call =
-        ApiCall.idempotent("POST", dryRun.addTo(TransactionCommand.path(id) + "/" + action), body);
-    return TransactionOutput.print(spec, client, client.call(call));
+  ApiCall call(String action, Record body) {
+    return ApiCall.idempotent(
+        "POST", dryRun.addTo(TransactionCommand.path(id) + "/" + action), body);
   }
 }

@@ -20,6 +20,7 @@ final class TransactionCancelCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    return end.end(spec, client, "cancel", new Reason(end.reason()));
+    return TransactionOutput.print(
+        spec, client, client.call(end.call("cancel", new Reason(end.reason()))));
   }
 }

@@ -12,7 +12,7 @@ import picocli.CommandLine.Command;
       "",
       "Examples:",
       "  tidemark tx reserve invoices --id order-8812",
-      "  tidemark tx commit order-8812"
+      "  tidemark tx commit order-8812 --attempt 1797847200000"
     },
     subcommands = {
       TransactionReserveCommand.class,

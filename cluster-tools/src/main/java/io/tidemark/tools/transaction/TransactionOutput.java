@@ -1,15 +1,20 @@
 package io.tidemark.tools.transaction;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.tidemark.core.transaction.TransactionState;
 import io.tidemark.http.api.transaction.Transaction;
 import io.tidemark.http.api.transaction.Transaction.ReservedNumbers;
+import io.tidemark.http.json.ApiNames;
+import io.tidemark.server.command.ExitCode;
 import io.tidemark.tools.client.ApiResult;
 import io.tidemark.tools.client.ClientOptions;
+import io.tidemark.tools.client.Failure;
 import io.tidemark.tools.output.Columns;
 import io.tidemark.tools.output.CommandOutput;
 import io.tidemark.tools.output.Fields;
 import io.tidemark.tools.output.Pages;
 import java.util.List;
+import java.util.function.Function;
 import picocli.CommandLine.Model.CommandSpec;
 
 /** Prints a transaction. The table format has a row for each reservation, below the fields. */
@@ -18,6 +23,28 @@ final class TransactionOutput {
       List.of("NAMESPACE", "COUNT", "NUMBER AT", "PERIOD", "DATE", "SERIES", "CORRECTS", "IDS");
 
   private TransactionOutput() {}
+
+  /**
+   * Like {@link #print}, but fails if the request succeeded and left the transaction in another
+   * state than the command is meant to reach.
+   *
+   * @param otherwise explains that, given the transaction
+   */
+  static int printExpecting(
+      CommandSpec spec,
+      ClientOptions client,
+      ApiResult result,
+      TransactionState expected,
+      Function<Transaction, String> otherwise) {
+    int exitCode = print(spec, client, result);
+    if (!(result instanceof ApiResult.Response response) || !response.succeeded()) {
+      return exitCode;
+    }
+    Transaction transaction = response.as(Transaction.class);
+    return transaction.state().equals(ApiNames.of(expected))
+        ? exitCode
+        : CommandOutput.fail(spec, Failure.of(ExitCode.CONFLICT, otherwise.apply(transaction)));
+  }
 
   /** Prints the transaction in a response, or else the error. Returns the exit code. */
   static int print(CommandSpec spec, ClientOptions client, ApiResult result) {

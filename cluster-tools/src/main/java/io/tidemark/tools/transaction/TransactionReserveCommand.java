@@ -1,6 +1,8 @@
 package io.tidemark.tools.transaction;
 
+import io.tidemark.core.transaction.TransactionState;
 import io.tidemark.http.api.transaction.NumberAt;
+import io.tidemark.http.api.transaction.Transaction;
 import io.tidemark.http.api.transaction.TransactionRequest;
 import io.tidemark.http.api.transaction.TransactionRequest.Reservation;
 import io.tidemark.http.json.ApiNames;
@@ -22,7 +24,10 @@ import picocli.CommandLine.Spec;
 /** Opens a transaction. */
 @Command(
     name = "reserve",
-    description = "Open a transaction, which can reserve IDs.",
+    description = {
+      "Open a transaction, which can reserve IDs.",
+      "Fails if it exists and is no longer open."
+    },
     footer = {
       "",
       "Examples:",
@@ -92,7 +97,19 @@ final class TransactionReserveCommand implements Callable<Integer> {
         id == null
             ? ApiCall.mutation("POST", TransactionCommand.ALL, body)
             : ApiCall.idempotent("PUT", TransactionCommand.path(id), body);
-    return TransactionOutput.print(spec, client, client.call(call));
+    return TransactionOutput.printExpecting(
+        spec, client, client.call(call), TransactionState.OPEN, TransactionReserveCommand::notOpen);
+  }
+
+  private static String notOpen(Transaction transaction) {
+    String advice =
+        switch (transaction.state()) {
+          case "committed" -> "its steps are done, so don't repeat them";
+          case "unknown" ->
+              "it was open in a restored backup, so commit it with --after-restore or void it";
+          default -> "it can never be committed, so use another --id";
+        };
+    return "transaction %s is %s; %s".formatted(transaction.id(), transaction.state(), advice);
   }
 
   private Reservation reservation(String text) {

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.tidemark.server.FakeNode;
+import io.tidemark.server.command.ExitCode;
 import io.tidemark.tools.CommandRun;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -14,13 +15,15 @@ import org.junit.jupiter.api.Test;
 final class GenerateDocumentTest {
 
   @Test
-  void aCancelledDocumentIsPrintedWithAWarning() {
+  void aCancelledDocumentIsPrintedAndFails() {
     try (FakeNode node = FakeNode.answering(200, "{\"id\":\"B-1\",\"state\":\"cancelled\"}")) {
       CommandRun run =
           run("generate", "--namespace=a", "--series=B", "--ref=r", "--endpoints", node.url());
-      assertEquals(0, run.exit(), run.err());
+      assertEquals(ExitCode.CONFLICT.code(), run.exit(), run.err());
       assertEquals("B-1\n", run.out());
       assertTrue(run.err().contains("is cancelled"), run.err());
+      assertEquals(
+          run.exit(), run("generate", "--ref=r", "-o", "json", "--endpoints", node.url()).exit());
       assertTrue(node.calls().getFirst().contains("\"series\":\"B\""), node.calls()::toString);
     }
   }

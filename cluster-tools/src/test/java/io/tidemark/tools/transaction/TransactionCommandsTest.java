@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.tidemark.server.FakeNode;
+import io.tidemark.server.command.ExitCode;
 import io.tidemark.tools.CommandRun;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
@@ -17,13 +18,17 @@ final class TransactionCommandsTest {
       "{\"id\":\"order-8812\",\"state\":\"committed\",\"reserved\":[{\"namespace\":\"invoices\","
           + "\"count\":1,\"ids\":[\"2026-0001\"]}]}";
 
+  private static String inState(String state) {
+    return COMMITTED.replace("committed", state);
+  }
+
   private static String request(FakeNode node, int index) {
     return node.calls().get(index).replace(" application/json", "");
   }
 
   @Test
   void reserveSendsTheIdAndTheReservations() {
-    try (FakeNode node = FakeNode.answering(201, COMMITTED)) {
+    try (FakeNode node = FakeNode.answering(201, inState("open"))) {
       CommandRun reserved =
           run(
               "tx",
@@ -48,7 +53,7 @@ final class TransactionCommandsTest {
 
   @Test
   void reserveSendsDatesAndSeriesOrNothing() {
-    try (FakeNode node = FakeNode.answering(201, COMMITTED)) {
+    try (FakeNode node = FakeNode.answering(201, inState("open"))) {
       String url = node.url();
       run("tx", "reserve", "a", "b:x=2", "--series=y", "--date=2026-11-30", "--endpoints", url);
       assertEquals(
@@ -63,7 +68,7 @@ final class TransactionCommandsTest {
 
   @Test
   void reserveSendsTheCorrectedDocumentOfItsOnlyNamespace() {
-    try (FakeNode node = FakeNode.answering(201, COMMITTED)) {
+    try (FakeNode node = FakeNode.answering(201, inState("open"))) {
       String url = node.url();
       run("tx", "reserve", "a", "--corrects=7", "--corrects-namespace=b", "--endpoints", url);
       assertEquals(
@@ -75,8 +80,23 @@ final class TransactionCommandsTest {
   }
 
   @Test
+  void reserveFailsUnlessTheTransactionIsOpenAndStillPrintsIt() {
+    for (String state : List.of("voided", "cancelled", "committed", "unknown")) {
+      try (FakeNode node = FakeNode.answering(200, inState(state))) {
+        for (String output : List.of("table", "plain", "json")) {
+          CommandRun reserved =
+              run("tx", "reserve", "--id=order-8812", "-o", output, "--endpoints", node.url());
+          assertEquals(ExitCode.CONFLICT.code(), reserved.exit(), reserved.err());
+          assertTrue(reserved.out().contains("2026-0001"), reserved.out());
+          assertTrue(reserved.err().contains("order-8812 is " + state), reserved.err());
+        }
+      }
+    }
+  }
+
+  @Test
   void commitVoidCancelAndShowSendTheirRequests() {
-    try (FakeNode node = FakeNode.answering(200, COMMITTED)) {
+    try (FakeNode node = FakeNode.answering(200, inState("voided"))) {
       String url = node.url();
       assertEquals(0, run("tx", "commit", "a b", "--endpoints", url).exit());
       assertEquals(0, run("tx", "void", "a", "--reason=no", "--endpoints", url).exit());

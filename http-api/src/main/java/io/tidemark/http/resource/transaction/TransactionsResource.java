@@ -58,9 +58,6 @@ import org.jspecify.annotations.Nullable;
 @Tag(name = "Transactions")
 final class TransactionsResource {
 
-  private static final String VOID_HEADER = "Tidemark-Void";
-  private static final String UNLESS_SHARED = "unless-shared";
-
   private final Services services;
 
   TransactionsResource(Services services) {
@@ -203,7 +200,7 @@ final class TransactionsResource {
   @Cost(Cost.Size.QUEUED)
   @RequiresPermission(Permission.ISSUE)
   @Parameter(
-      name = VOID_HEADER,
+      name = VoidRequest.HEADER,
       in = ParameterIn.HEADER,
       description = "`unless-shared` leaves an attempt that was opened more than once as it is",
       schema = @Schema(implementation = String.class))
@@ -231,9 +228,10 @@ final class TransactionsResource {
 
   /** Refuses other values, because a misspelled condition would void the order for good. */
   private static boolean sparesSharedAttempt(Exchange exchange) {
-    List<String> values = exchange.request().getHeaders().getAll(VOID_HEADER);
-    if (!values.stream().allMatch(UNLESS_SHARED::equals)) {
-      throw HttpProblems.invalid(VOID_HEADER, "must be " + UNLESS_SHARED + ", or be omitted");
+    List<String> values = exchange.request().getHeaders().getAll(VoidRequest.HEADER);
+    if (!values.stream().allMatch(VoidRequest.UNLESS_SHARED::equals)) {
+      throw HttpProblems.invalid(
+          VoidRequest.HEADER, "must be " + VoidRequest.UNLESS_SHARED + ", or be omitted");
     }
     return !values.isEmpty();
   }
