@@ -4,7 +4,8 @@
 start() { # name, command...
   local name=$1
   shift
-  "$@" >"$work/$name.log" 2>&1 &
+  # Benchmarks form one cluster after another in the same directories.
+  XDG_STATE_HOME=$(mktemp -d -p "$work") "$@" >"$work/$name.log" 2>&1 &
   pid_of[$name]=$!
 }
 

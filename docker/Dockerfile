@@ -55,6 +55,8 @@ LABEL org.opencontainers.image.title="Tidemark" \
       org.opencontainers.image.revision="$REVISION"
 COPY --from=image /opt/tidemark /opt/tidemark
 COPY --from=image --chown=65532:65532 /pack/volume /var/lib/tidemark
+# A node records here that its volume belongs to a cluster.
+COPY --from=image --chown=65532:65532 /pack/volume /var/lib/tidemark-state
 # The Compose files store their keys here.
 COPY --from=image --chown=65532:65532 /pack/volume /run/tidemark
 COPY --from=image --chown=65532:65532 /pack/volume /run/tidemark-master
@@ -66,6 +68,7 @@ ENV PATH=/opt/tidemark \
     LANG=C.UTF-8 \
     MALLOC_ARENA_MAX=2 \
     ROCKSDB_MUSL_LIBC=false \
+    STATE_DIRECTORY=/var/lib/tidemark-state \
     TIDEMARK_DATA_DIR=/var/lib/tidemark/node \
     TIDEMARK_HTTP=0.0.0.0:8080 \
     TIDEMARK_RAFT=0.0.0.0:7400

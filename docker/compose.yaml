@@ -128,6 +128,7 @@ volumes:
   n1:
   n2:
   n3:
+  state:
   archive:
   keys:
   master-key:

@@ -59,4 +59,8 @@ services:
       - AWS_ACCESS_KEY_ID=${ARCHIVE_ACCESS_KEY_ID:-}
       - AWS_SECRET_ACCESS_KEY=${ARCHIVE_SECRET_ACCESS_KEY:-}
       # See docs/reference/configuration.md for other TIDEMARK_* variables.
-    volumes: ["keys:/run/tidemark:ro", "${ARCHIVE_DIRECTORY:-archive}:/archive"]
+    volumes:
+      - keys:/run/tidemark:ro
+      # Keeps nodes whose own volumes are gone from forming a second cluster.
+      - state:/var/lib/tidemark-state
+      - ${ARCHIVE_DIRECTORY:-archive}:/archive

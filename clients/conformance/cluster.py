@@ -68,6 +68,7 @@ class Cluster:
                 f"--raft={raft[name]}",
                 f"--peers={','.join(map('='.join, raft.items()))}",
                 f"--root-key-file={self._key_file}",
+                "--cluster-id-file=none",
             ]
             with self._log(name).open("ab") as log:
                 self._running[name] = subprocess.Popen(

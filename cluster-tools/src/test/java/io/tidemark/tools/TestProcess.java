@@ -39,6 +39,7 @@ public final class TestProcess implements AutoCloseable {
     ProcessBuilder builder =
         new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(output.toFile());
     builder.environment().keySet().removeIf(variable -> variable.startsWith("TIDEMARK_"));
+    builder.environment().put("XDG_STATE_HOME", directory.resolve("state-home").toString());
     builder.environment().putAll(variables);
     return new TestProcess(builder.start(), output);
   }

@@ -220,6 +220,19 @@ public final class Diagnosis {
                     name,
                     capitalized(risk),
                     capitalized(checks.loneFounderAdvice())));
+    cluster.members().forEach(this::warnOfMissingRecord);
+  }
+
+  private void warnOfMissingRecord(Member member) {
+    if (member.recordFault() != null) {
+      found.add(
+          Severity.WARNING,
+          "peers",
+          member.name(),
+          "Node %s has no record of its cluster outside its data directory, so it could form a second cluster if its disk isn't mounted: %s"
+              .formatted(member.name(), member.recordFault()),
+          "Set its cluster_id_file to a file on another disk that it can write, and restart it");
+    }
   }
 
   private void warnOfDrained(Member member) {

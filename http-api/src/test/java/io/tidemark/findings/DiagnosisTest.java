@@ -133,6 +133,13 @@ final class DiagnosisTest {
   }
 
   @Test
+  void aMemberWithoutARecordOfItsClusterIsAWarning() throws IOException {
+    assertEquals(
+        List.of("warning peers n2"),
+        summary(of("enforce", UP + ",'record_fault':'it has no home directory'", UP)));
+  }
+
+  @Test
   void aMemberThatWouldFormAClusterAloneIsAWarning() throws IOException {
     assertEquals(
         List.of("warning peers n2"),

@@ -140,7 +140,8 @@ final class OperationsTest extends SharedServer {
             null,
             new UpgradeState(level + 1, false, false),
             null,
-            false);
+            false,
+            null);
     peers.statuses =
         List.of(
             voter(FakePeers.N2, MemberStatus.State.DOWN, null),

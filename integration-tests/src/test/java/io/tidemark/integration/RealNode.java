@@ -159,6 +159,7 @@ final class RealNode {
   /** Removes everything that the node remembers. */
   void wipe() {
     removeTree(dataDir());
+    removeTree(RealProcess.stateHome(log()));
   }
 
   static void removeTree(Path root) {

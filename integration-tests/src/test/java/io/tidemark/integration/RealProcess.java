@@ -62,6 +62,7 @@ final class RealProcess implements AutoCloseable {
             .redirectErrorStream(true)
             .redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile()));
     builder.environment().keySet().removeIf(variable -> variable.startsWith("TIDEMARK_"));
+    builder.environment().put("XDG_STATE_HOME", stateHome(log).toString());
     builder.environment().putAll(variables);
     try {
       Process process = builder.start();
@@ -70,6 +71,11 @@ final class RealProcess implements AutoCloseable {
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
+  }
+
+  /** Where the processes with this log record their cluster, instead of the developer's home. */
+  static Path stateHome(Path log) {
+    return Path.of(log.toAbsolutePath() + ".state");
   }
 
   long pid() {

@@ -49,8 +49,10 @@ final class SelfHealingIT {
 
     growWithTwoReconcilers(id);
     shrinkFromUnderTheLeader();
+    assertEquals(id + "\n", Files.readString(idFile));
+    Files.delete(idFile);
     loseAFounder();
-    Files.writeString(idFile, id + "\n");
+    assertEquals(id + "\n", Files.readString(idFile));
     comeBackWithAnOldDirectory(id);
     loseAllFounders(id);
   }

@@ -30,6 +30,7 @@ final class Terminal implements AutoCloseable {
             .redirectErrorStream(true)
             .redirectOutput(log.toFile());
     builder.environment().keySet().removeIf(variable -> variable.startsWith("TIDEMARK_"));
+    builder.environment().put("XDG_STATE_HOME", RealProcess.stateHome(log).toString());
     builder.environment().putAll(variables);
     shell = builder.start();
     input = shell.outputWriter(StandardCharsets.UTF_8);

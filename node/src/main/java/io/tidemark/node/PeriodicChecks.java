@@ -9,14 +9,17 @@ import io.tidemark.node.cluster.process.ClockWatch;
 import io.tidemark.node.cluster.process.DiskSpace;
 import io.tidemark.node.cluster.process.HistoryComparison;
 import io.tidemark.node.cluster.process.LiveStores;
+import io.tidemark.node.cluster.start.FormationRecord;
 import io.tidemark.node.config.NodeConfig;
 import io.tidemark.node.config.UpgradeMode;
 import io.tidemark.node.operate.encryption.MasterKeySource;
 import io.tidemark.node.support.schedule.BackgroundRead;
 import io.tidemark.node.support.schedule.Recurring;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -38,6 +41,8 @@ final class PeriodicChecks {
   private final HistoryComparison history;
   private final MasterKeySource keySource;
   private volatile DiskSpace disk = DiskSpace.UNKNOWN;
+  private volatile @Nullable String recordFault;
+  private volatile boolean recorded;
   private volatile boolean migrated;
   private volatile boolean keyUseChecked;
 
@@ -67,6 +72,11 @@ final class PeriodicChecks {
             DISK_WAIT_MAX,
             () -> DiskSpace.of(config.dataDir(), stores));
     Recurring.run(executor, "check disk usage", DISK_MILLIS, () -> disk = space.get());
+    BackgroundRead<Optional<String>> record =
+        new BackgroundRead<>(
+            "the record of the cluster", Optional.empty(), DISK_WAIT_MAX, () -> keepRecord(member));
+    Recurring.run(
+        executor, "record the cluster", DISK_MILLIS, () -> recordFault = record.get().orElse(null));
     Recurring.run(executor, "check the migration", MIGRATION_MILLIS, () -> checkMigration(member));
     Recurring.run(
         executor,
@@ -87,7 +97,16 @@ final class PeriodicChecks {
         history.report(),
         new UpgradeState(FeatureLevel.LATEST, config.upgrade() == UpgradeMode.MANUAL, migrated),
         config.zones(),
-        config.formsAlone());
+        config.formsAlone(),
+        recordFault);
+  }
+
+  /** Tries until it succeeds: a disk may get space, or a reconciler may write the file. */
+  private Optional<String> keepRecord(RaftMember member) {
+    Optional<String> fault =
+        recorded ? Optional.empty() : new FormationRecord(config).keep(member.clusterId());
+    recorded = fault.isEmpty();
+    return fault;
   }
 
   private void checkMigration(RaftMember member) {

@@ -1,5 +1,6 @@
 package io.tidemark.server;
 
+import io.tidemark.node.config.RecordPlaces;
 import io.tidemark.server.command.CommandSetup;
 import java.io.PrintWriter;
 import java.util.List;
@@ -24,7 +25,7 @@ public final class TidemarkServer {
     HangupSignal.install(); // Early, because a container has no launcher that ignores the signal.
     StandardOutput.limitWaits();
     System.exit(
-        commandLine(ServingMember::start, System.getenv(), args)
+        commandLine(ServingMember::start, RecordPlaces.processEnvironment(), args)
             .setErr(new PrintWriter(new TimedWriter(System.err), true))
             .execute(args));
   }

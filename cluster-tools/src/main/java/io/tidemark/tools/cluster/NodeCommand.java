@@ -5,8 +5,8 @@ import picocli.CommandLine.Command;
 /** Groups the commands that act on one node. */
 @Command(
     name = "node",
-    description = "Drain a node for maintenance, or return it to service.",
+    description = "Drain a node for maintenance, return it to service, or let it start over.",
     synopsisSubcommandLabel = "COMMAND",
-    subcommands = {NodeDrainCommand.class, NodeUndrainCommand.class},
+    subcommands = {NodeDrainCommand.class, NodeUndrainCommand.class, NodeForgetCommand.class},
     footer = {"", "Example:", "  tidemark node drain n2"})
 public final class NodeCommand {}

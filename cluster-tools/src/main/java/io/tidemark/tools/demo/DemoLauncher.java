@@ -1,6 +1,7 @@
 package io.tidemark.tools.demo;
 
 import io.tidemark.files.PrivateFiles;
+import io.tidemark.node.config.Discovery;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -72,6 +73,8 @@ final class DemoLauncher {
             "--raft",
             node.raft(),
             "--peers",
-            peers));
+            peers,
+            "--cluster-id-file",
+            Discovery.NO_RECORD));
   }
 }

@@ -281,7 +281,8 @@ public final class Node {
   /** Starts a new cluster on another host, whose only node has this node's name. */
   public Process startNamesake(String host, Path directory) {
     String peers = "%s=%s:%d".formatted(name, network.addressOf(host), RAFT_PORT);
-    return start(host, directory, 0, peers, List.of(), log.resolveSibling(name + "-namesake.log"));
+    List<String> throwaway = List.of("--cluster-id-file", "none");
+    return start(host, directory, 0, peers, throwaway, log.resolveSibling(name + "-namesake.log"));
   }
 
   private Process start(
@@ -314,6 +315,7 @@ public final class Node {
             .redirectErrorStream(true)
             .redirectOutput(ProcessBuilder.Redirect.appendTo(output.toFile()));
     builder.environment().keySet().removeIf(variable -> variable.startsWith("TIDEMARK_"));
+    builder.environment().put("XDG_STATE_HOME", stateHome().toString());
     if (!javaOptions.isEmpty()) {
       builder.environment().put("JDK_JAVA_OPTIONS", javaOptions);
     }
@@ -464,9 +466,16 @@ public final class Node {
     }
   }
 
-  /** Deletes all of the node's data. */
+  private Path stateHome() {
+    return beside(".state-home").toAbsolutePath();
+  }
+
+  /**
+   * Deletes all of the node's data, and its record of the cluster, as a new machine has neither.
+   */
   public void wipe() {
     removeBelow(dataDir);
+    removeBelow(stateHome());
   }
 
   /** Deletes the contents of a directory. */

@@ -16,11 +16,16 @@ import org.jspecify.annotations.Nullable;
  * @param founder whether the node is in the setting {@code peers}; any other node can only join
  * @param clusterIdFile a file outside the data directory that names the cluster once it exists;
  *     null for none
+ * @param places where else the node records its cluster; null if it keeps no record at all
  */
-public record Discovery(boolean founder, @Nullable Path clusterIdFile) {
+public record Discovery(
+    boolean founder, @Nullable Path clusterIdFile, @Nullable RecordPlaces places) {
 
-  /** A node that is among its peers and has no cluster id file. */
-  public static final Discovery FOUNDER = new Discovery(true, null);
+  /** A node that is among its peers and keeps no record of its cluster. */
+  public static final Discovery FOUNDER = new Discovery(true, null, null);
+
+  /** The value of {@code cluster_id_file} for a throwaway node, which keeps no record. */
+  public static final String NO_RECORD = "none";
 
   private static final Pattern CLUSTER_ID =
       Pattern.compile("[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}");

@@ -13,6 +13,7 @@ import io.tidemark.node.support.objectstore.ArchiveLocation.Directory;
 import io.tidemark.snapshot.encrypted.BackupKey;
 import java.net.URI;
 import java.nio.file.Path;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -28,16 +29,16 @@ final class NodeConfigCheck {
     this.given = given;
   }
 
-  LoadedConfig result() {
+  LoadedConfig result(@Nullable Path configFile, Map<String, String> environment) {
     NodeName name = given.parse(Settings.NAME);
     Path dataDir = given.parse(Settings.DATA_DIR);
     HostPort http = given.parse(Settings.HTTP);
     String join = given.parse(Settings.JOIN);
     PeersCheck peersCheck = new PeersCheck(given);
     SortedMap<NodeName, HostPort> peers = peersCheck.result(!given.isSet(Settings.JOIN));
-    Discovery discovery =
-        new Discovery(
-            name != null && peers.containsKey(name), given.parse(Settings.CLUSTER_ID_FILE));
+    boolean founder = name != null && peers.containsKey(name);
+    boolean keepsRecord = !given.text(Settings.CLUSTER_ID_FILE).equals(Discovery.NO_RECORD);
+    Path clusterIdFile = keepsRecord ? given.parse(Settings.CLUSTER_ID_FILE) : null;
     peersCheck.addSelf(name, peers);
     HostPort raft = raft(name, peers);
     NodeLimits limits = new LimitsCheck(given).limits();
@@ -62,10 +63,12 @@ final class NodeConfigCheck {
     if (!given.errors.isEmpty()) {
       return new LoadedConfig.Refused(given.errors);
     }
+    RecordPlaces places = RecordPlaces.of(requireNonNull(dataDir), configFile, environment);
+    Discovery discovery = new Discovery(founder, clusterIdFile, keepsRecord ? places : null);
     return new LoadedConfig.Valid(
         new NodeConfig(
             requireNonNull(name),
-            requireNonNull(dataDir),
+            dataDir,
             new ClientPorts(
                 requireNonNull(http), redis, tls, corsOrigins, requireNonNull(console), proxies),
             requireNonNull(raft),

@@ -10,6 +10,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Loads a node's configuration. Flags override {@code TIDEMARK_*} variables, which override a YAML
@@ -50,6 +51,7 @@ public final class NodeConfigLoader {
           "TIDEMARK_(\\w+_)?(SERVICE_HOST|SERVICE_PORT(_\\w+)?|PORT|PORT_\\d+_(TCP|UDP|SCTP)(_\\w+)?)");
 
   private final GivenSettings given = new GivenSettings();
+  private @Nullable Path configFile;
 
   private NodeConfigLoader() {}
 
@@ -75,7 +77,7 @@ public final class NodeConfigLoader {
     return ConfigReport.of(
         loader.given,
         fatal.isEmpty()
-            ? new NodeConfigCheck(loader.given).result()
+            ? new NodeConfigCheck(loader.given).result(loader.configFile, environment)
             : new LoadedConfig.Refused(fatal));
   }
 
@@ -128,6 +130,7 @@ public final class NodeConfigLoader {
       given.errors.add("%s: '%s' is not a path: %s".formatted(origin, path, e.getReason()));
       return false;
     }
+    configFile = file.toAbsolutePath().normalize();
     Optional<Map<String, GivenValue>> inFile = YamlSettings.read(file, given.errors);
     inFile
         .orElse(Map.of())

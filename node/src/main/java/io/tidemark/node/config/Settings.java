@@ -102,10 +102,13 @@ public final class Settings {
 
   static final Setting<Path> CLUSTER_ID_FILE =
       define("cluster_id_file", "FILE", SettingText::parsePath)
+          .whenUnset("a record in the state directory")
           .example("/etc/tidemark/cluster-id")
           .help(
-              "If this file holds a cluster id, an empty node only joins that cluster and"
-                  + " never forms a new one. Keep it outside the data directory.")
+              "The file, off the data disk, in which the node records its cluster's id. An empty"
+                  + " node then only joins that cluster. 'none' keeps no record, for throwaway"
+                  + " clusters (default: a record in the state directory, such as"
+                  + " ~/.local/state/tidemark).")
           .reportedAs(config -> config.start().discovery().clusterIdFile());
 
   static final Setting<Path> ROOT_KEY_FILE =

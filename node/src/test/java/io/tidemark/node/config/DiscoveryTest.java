@@ -51,7 +51,7 @@ final class DiscoveryTest {
   @Test
   void onlyAMissingOrBlankFileNamesNoCluster() throws IOException {
     Path file = directory.resolve("cluster-id");
-    Discovery discovery = new Discovery(true, file);
+    Discovery discovery = new Discovery(true, file, null);
     assertEquals(Optional.empty(), discovery.readClusterId());
     Files.writeString(file, " \n");
     assertEquals(Optional.empty(), discovery.readClusterId());
@@ -59,7 +59,7 @@ final class DiscoveryTest {
     assertEquals(Optional.of(ID), discovery.readClusterId());
     Files.writeString(file, ID.substring(0, 20));
     assertThrows(IOException.class, discovery::readClusterId);
-    assertThrows(IOException.class, new Discovery(true, directory)::readClusterId);
+    assertThrows(IOException.class, new Discovery(true, directory, null)::readClusterId);
   }
 
   private static LoadedConfig load(String name, String advertise, String join) {

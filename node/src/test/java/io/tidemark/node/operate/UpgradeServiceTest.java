@@ -310,7 +310,7 @@ final class UpgradeServiceTest {
       MemberStatus.Role role,
       MemberStatus.State reachable,
       @Nullable UpgradeState upgrade) {
-    Vitals vitals = new Vitals(false, 0, 0, -1, 0, null, null, upgrade, null, false);
+    Vitals vitals = new Vitals(false, 0, 0, -1, 0, null, null, upgrade, null, false, null);
     return new MemberStatus(
         name,
         role,

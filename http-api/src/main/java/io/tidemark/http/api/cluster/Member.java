@@ -48,6 +48,7 @@ import org.jspecify.annotations.Nullable;
  * @param zone its availability zone
  * @param preferredLeaderZone the zone to which it hands over leadership
  * @param formsAlone whether its settings let it form a new cluster by itself if it loses its data
+ * @param recordFault why it can't record its cluster outside its data directory
  * @param archiveFault why this voter could not write the archive if it led
  * @param archiveUntested whether this voter's first test of the archive has no result yet
  */
@@ -81,11 +82,12 @@ public record Member(
     @Nullable String zone,
     @Nullable String preferredLeaderZone,
     @Nullable Boolean formsAlone,
+    @Nullable String recordFault,
     @Nullable String archiveFault,
     @Nullable Boolean archiveUntested) {
 
   private static final Vitals NO_VITALS =
-      new Vitals(false, 0, 0, -1, 0, null, null, null, null, false);
+      new Vitals(false, 0, 0, -1, 0, null, null, null, null, false, null);
 
   static Member of(MemberStatus member, Overview overview) {
     long commit =
@@ -130,6 +132,7 @@ public record Member(
         ApiJson.emptyToNull(member.zones().own()),
         ApiJson.emptyToNull(member.zones().preferredLeader()),
         vitals.formsAlone(),
+        vitals.recordFault(),
         ArchiveControl.isFault(archiveFault) ? archiveFault : null,
         archiveFault.equals(ArchiveControl.UNTESTED));
   }

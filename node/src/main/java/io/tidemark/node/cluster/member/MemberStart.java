@@ -12,6 +12,7 @@ import io.tidemark.node.cluster.start.AddressBook;
 import io.tidemark.node.cluster.start.AddressCheck;
 import io.tidemark.node.cluster.start.ClusterMove;
 import io.tidemark.node.cluster.start.FirstStart;
+import io.tidemark.node.cluster.start.FormationRecord;
 import io.tidemark.node.cluster.start.MasterKeyCheck;
 import io.tidemark.node.cluster.start.MembershipCheck;
 import io.tidemark.node.cluster.start.NewerBackupCheck;
@@ -244,6 +245,7 @@ public final class MemberStart {
         log = files.readLog();
       }
     }
+    recordCluster(identity);
     directory.update(known -> known.withProcess(randomUuid().toString()));
     if (!log.isIntact()) {
       LOG.info(
@@ -268,6 +270,19 @@ public final class MemberStart {
     } catch (IllegalArgumentException e) {
       throw new StartRefusedException(Kind.USAGE, "root_key_file: " + e.getMessage(), e);
     }
+  }
+
+  /** Follows the checks, so that a stale copy doesn't replace the record of a restored cluster. */
+  private void recordCluster(Identity identity) {
+    new FormationRecord(config)
+        .keep(identity.clusterId())
+        .ifPresent(
+            fault ->
+                LOG.warn(
+                    "node {} can't record its cluster outside its data directory: {}; set"
+                        + " cluster_id_file to a file on another disk that it can write",
+                    config.name(),
+                    fault));
   }
 
   private static RaftStorageFiles storageOf(DataDirectory directory, Identity identity) {

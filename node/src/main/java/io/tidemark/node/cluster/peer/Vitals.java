@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param upgrade its supported feature level and upgrade mode; null if unknown
  * @param zones its zone settings; null if unknown
  * @param formsAlone whether its settings let it form a cluster by itself if it loses its data
+ * @param recordFault why it has no record of its cluster outside its data directory; null if it has
  */
 public record Vitals(
     boolean draining,
@@ -28,7 +29,8 @@ public record Vitals(
     @Nullable HistoryReport history,
     @Nullable UpgradeState upgrade,
     @Nullable Zones zones,
-    boolean formsAlone) {
+    boolean formsAlone,
+    @Nullable String recordFault) {
 
   /** Returns a copy with the given peer TLS state. */
   public Vitals withTls(TlsState state) {
@@ -42,7 +44,8 @@ public record Vitals(
         history,
         upgrade,
         zones,
-        formsAlone);
+        formsAlone,
+        recordFault);
   }
 
   /** Returns a copy with the given history report. */
@@ -57,6 +60,7 @@ public record Vitals(
         report,
         upgrade,
         zones,
-        formsAlone);
+        formsAlone,
+        recordFault);
   }
 }

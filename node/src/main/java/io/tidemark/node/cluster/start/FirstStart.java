@@ -44,6 +44,7 @@ public final class FirstStart {
   private final Supplier<String> uuids;
   private final EmptyArchiveCheck archive;
   private final EarlierBackupCheck backups;
+  private final FormationRecord record;
 
   /**
    * The cluster of a peer, or one that has removed or called this node. It then never forms one.
@@ -70,6 +71,7 @@ public final class FirstStart {
         new EmptyArchiveCheck(
             config.name(), config.archive(), config.masterKeys(), config.joinsAutomatically());
     this.backups = new EarlierBackupCheck(config);
+    this.record = new FormationRecord(config);
   }
 
   /**
@@ -142,17 +144,16 @@ public final class FirstStart {
       if (found != null) {
         return;
       }
-      // Beside a peer with a cluster, formation refuses with a more exact reason.
-      if (responses.values().stream().noneMatch(FirstStart::hasCluster)) {
-        Optional<String> reason = archive.reasonToWait();
-        if (reason.isEmpty()) {
-          reason = backups.reasonToWait();
-        }
-        if (reason.isPresent()) {
-          pause(reason.get(), JOIN_PAUSES);
-          return;
-        }
+    }
+    // Beside a peer with a cluster, formation refuses with a more exact reason.
+    if (responses.values().stream().noneMatch(FirstStart::hasCluster)) {
+      Optional<String> reason = traceOfEarlierCluster();
+      if (reason.isPresent()) {
+        pause(reason.get(), JOIN_PAUSES);
+        return;
       }
+    }
+    if (directory.identity().isEmpty()) {
       rootKey = rootKey();
       exchange.offerToFound(rootKey);
     }
@@ -165,6 +166,23 @@ public final class FirstStart {
       case Step.Refuse(String reason) -> throw new StartRefusedException(Kind.CONFLICT, reason);
       case Step.GenerateId _, Step.Adopt _, Step.Form _ -> {}
     }
+  }
+
+  /** Returns why the node must wait, or refuses the start. Nothing keeps a restore from forming. */
+  private Optional<String> traceOfEarlierCluster()
+      throws IOException, StartRefusedException, InterruptedException {
+    Identity own = directory.identity().orElse(null);
+    if (own != null) {
+      // An attempt to form may have been left in the directory over which the disk is mounted.
+      return own.phase() == Identity.Phase.PREPARED
+          ? record.reasonToWait(own.clusterId())
+          : Optional.empty();
+    }
+    Optional<String> reason = archive.reasonToWait();
+    if (reason.isEmpty()) {
+      reason = backups.reasonToWait();
+    }
+    return reason.isPresent() ? reason : record.reasonToWait(null);
   }
 
   /**
@@ -259,7 +277,7 @@ public final class FirstStart {
   /** The file can be corrected while the node runs, so a mismatch does not end the start. */
   private String waitsForClusterInFile(String named, @Nullable String ofPeers) {
     if (ofPeers == null) {
-      return "node %s is empty and only joins cluster %s, which %s names, but none of its peers responds as a member; start the members. If their data is lost, restore a backup. Emptying that file forms a new cluster, which issues the same IDs again"
+      return "node %s is empty and only joins cluster %s, which %s names, but none of its peers responds as a member; check that its disk is mounted, and start the members. If their data is lost, restore a backup. Emptying that file forms a new cluster, which issues the same IDs again"
           .formatted(config.name(), named, source());
     }
     return ofPeers.equals(named)

@@ -282,7 +282,8 @@ class ExchangeTest {
               List.of("n2")),
           null,
           null,
-          false);
+          false,
+          null);
 
   private static final Optional<PendingMember> PENDING =
       Optional.of(

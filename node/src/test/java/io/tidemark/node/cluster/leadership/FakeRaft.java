@@ -53,7 +53,7 @@ final class FakeRaft
 
   /** Returns the status of a voter that follows n1. */
   static MemberStatus status(NodeName voter, Zones zones, long appliedIndex, boolean drained) {
-    Vitals vitals = new Vitals(drained, 0, 0, -1, 0, null, null, null, zones, false);
+    Vitals vitals = new Vitals(drained, 0, 0, -1, 0, null, null, null, zones, false, null);
     return new MemberStatus(
         voter,
         MemberStatus.Role.VOTER,

@@ -192,7 +192,17 @@ final class SimulatedMember
   private MemberStatus ownStatus(boolean responds, boolean showsDraining) {
     Vitals vitals =
         new Vitals(
-            showsDraining && raft.has(DRAINED), 0, 0, -1, 0, null, null, null, zones(), false);
+            showsDraining && raft.has(DRAINED),
+            0,
+            0,
+            -1,
+            0,
+            null,
+            null,
+            null,
+            zones(),
+            false,
+            null);
     return new MemberStatus(
         raft.name,
         MemberStatus.Role.VOTER,

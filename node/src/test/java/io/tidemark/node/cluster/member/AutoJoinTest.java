@@ -50,7 +50,7 @@ final class AutoJoinTest {
     try (LocalCluster cluster = new LocalCluster(root, 2)) {
       cluster.startAll();
       LocalNode node = cluster.node(2);
-      change(cluster, new MemberChange(MemberChange.Action.REMOVE, node.name, null, null, -1));
+      cluster.change(new MemberChange(MemberChange.Action.REMOVE, node.name, null, null, -1));
       node.close();
 
       configure(node, root.resolve("no-cluster-id"));
@@ -58,8 +58,7 @@ final class AutoJoinTest {
       awaitWaiting(node, "waits to be added");
       assertTrue(Files.exists(node.config.dataDir().resolve("removed/identity")));
 
-      change(
-          cluster,
+      cluster.change(
           new MemberChange(MemberChange.Action.ADD, node.name, node.config.raft(), null, -1));
       start.get(LocalCluster.WAIT_MAX.toSeconds(), TimeUnit.SECONDS);
       cluster.awaitRegistered(node);
@@ -111,21 +110,6 @@ final class AutoJoinTest {
     node.config =
         assertInstanceOf(LoadedConfig.Valid.class, NodeConfigLoader.load("", flags, Map.of()))
             .config();
-  }
-
-  private static void change(LocalCluster cluster, MemberChange change) {
-    Awaitility.await()
-        .atMost(LocalCluster.WAIT_MAX)
-        .until(
-            () ->
-                cluster
-                        .node(1)
-                        .member()
-                        .roster()
-                        .change(change, LocalNode.SUBMIT_MILLIS)
-                        .join()
-                        .verdict()
-                    == MemberChange.Verdict.DONE);
   }
 
   private static void awaitWaiting(LocalNode node, String reason) {

@@ -107,7 +107,8 @@ class GrownClusterTest {
     assertFalse(NodeConfigs.with(alone, "join", NodeConfig.JOIN_EXISTING).formsAlone());
     assertFalse(NodeConfigs.with(alone, "peers", cluster.peers).formsAlone());
     assertFalse(
-        NodeConfigs.with(alone, "discovery", new Discovery(true, root.resolve("id"))).formsAlone());
+        NodeConfigs.with(alone, "discovery", new Discovery(true, root.resolve("id"), null))
+            .formsAlone());
   }
 
   private String growAndLoseFounder(int size) throws Exception {

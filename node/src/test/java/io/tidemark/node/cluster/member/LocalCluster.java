@@ -3,6 +3,7 @@ package io.tidemark.node.cluster.member;
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 
 import io.tidemark.core.value.NodeName;
+import io.tidemark.node.cluster.peer.MemberChange;
 import io.tidemark.node.config.HostPort;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -55,6 +56,16 @@ public final class LocalCluster implements AutoCloseable {
         .pollInterval(Duration.ofMillis(20))
         .ignoreExceptions()
         .untilAsserted(() -> assertDoesNotThrow(node::register, this::describeRaft));
+  }
+
+  /** Changes the members through the first node, and retries until that succeeds. */
+  void change(MemberChange change) {
+    Awaitility.await()
+        .atMost(WAIT_MAX)
+        .until(
+            () ->
+                node(1).member().roster().change(change, LocalNode.SUBMIT_MILLIS).join().verdict()
+                    == MemberChange.Verdict.DONE);
   }
 
   private String describeRaft() {

@@ -228,7 +228,7 @@ public final class LocalNode implements AutoCloseable, SelfReport, DrainControl,
 
   @Override
   public Vitals vitals() {
-    return new Vitals(drained, 0, 0, -1, 0, null, null, null, null, false);
+    return new Vitals(drained, 0, 0, -1, 0, null, null, null, null, false, null);
   }
 
   @Override

@@ -56,7 +56,7 @@ final class DiskWatchTest {
             1,
             up
                 ? new Vitals(
-                    false, freeMib * MIB, totalMib * MIB, 0, 0, null, null, null, null, false)
+                    false, freeMib * MIB, totalMib * MIB, 0, 0, null, null, null, null, false, null)
                 : null),
         new RaftStatus(null, null, 1, 1, 1, MemberHealth.UNKNOWN),
         up,

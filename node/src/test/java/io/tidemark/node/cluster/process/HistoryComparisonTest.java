@@ -130,7 +130,7 @@ final class HistoryComparisonTest {
   }
 
   private static MemberStatus member(int number, Role role, HistoryReport report) {
-    Vitals vitals = new Vitals(false, 0, 0, -1, 0, null, report, null, null, false);
+    Vitals vitals = new Vitals(false, 0, 0, -1, 0, null, report, null, null, false, null);
     return new MemberStatus(
         new NodeName("n" + number),
         role,
