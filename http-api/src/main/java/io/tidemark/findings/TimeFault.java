@@ -22,7 +22,8 @@ record TimeFault(String summary, Remedy remedy) {
               "replicated time is held at %s, because most voters' clocks have jumped to %s"
                   .formatted(replicated, cluster.heldTime()),
               Remedy.run(
-                  "Most changes are refused. Correct the clocks. Only if they are right, run",
+                  "Most changes are refused. Correct the clocks. Only if they are right, as after a"
+                      + " pause of their virtual machines, run",
                   "tidemark cluster time accept")));
     }
     return voters.stream()

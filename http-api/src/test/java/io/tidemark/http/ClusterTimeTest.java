@@ -32,6 +32,9 @@ final class ClusterTimeTest extends SharedServer {
   void aStepAboveTheLimitIsHeldUntilItIsAccepted() throws Exception {
     createNamespace("invoices", GAPLESS);
     assertEquals("60d", server.get(PATH).json().path("step_limit").asText());
+    assertEquals("1h", server.get(PATH).json().path("jump_limit").asText());
+    assertEquals("60d", limit("60d").json().path("jump_limit").asText());
+    assertEquals("1h", limit("default").json().path("jump_limit").asText());
     ok(limit("6h"));
     server.node.real().advance(Duration.ofHours(8));
     assertProblem(server.post(INVOICE, ""), 503, "time_held");

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** Clocks that jump by an hour, by libfaketime (the package {@code faketime}). */
+/** Clocks that jump, by libfaketime (the package {@code faketime}). */
 @ExtendWith(ClusterLogs.class)
 @Tag("slow")
 final class ClockIT {
@@ -77,6 +77,32 @@ final class ClockIT {
     cluster.awaitAllReady();
     assertStampsTheTrueTime(leader);
     assertReplicatedTimeIsTrue();
+  }
+
+  @Test
+  void aJumpOfAllClocksIsHeldAcrossARestartAndLeavesNoTrace() {
+    cluster.nodes().forEach(node -> clocks.set(node, Duration.ofDays(45)));
+    cluster.nodes().forEach(node -> awaitHeld(node, true));
+    RealNode restarted = cluster.awaitLeader();
+    restarted.kill();
+    cluster.start(restarted);
+    awaitHeld(restarted, true);
+    assertReplicatedTimeIsTrue();
+
+    cluster.nodes().forEach(node -> clocks.set(node, Duration.ZERO));
+    cluster.nodes().forEach(node -> awaitHeld(node, false));
+    cluster.awaitAllReady();
+    assertReplicatedTimeIsTrue();
+    Awaitility.await()
+        .atMost(RealCluster.PATIENCE)
+        .untilAsserted(() -> cluster.nodes().forEach(this::assertStampsTheTrueTime));
+  }
+
+  private static void awaitHeld(RealNode node, boolean held) {
+    Awaitility.await("the hold on " + node)
+        .atMost(RealCluster.PATIENCE)
+        .ignoreExceptions()
+        .until(() -> node.cluster().path("held_time").isTextual() == held);
   }
 
   private void assertStampsTheTrueTime(RealNode node) {

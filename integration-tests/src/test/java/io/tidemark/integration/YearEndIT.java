@@ -1,5 +1,6 @@
 package io.tidemark.integration;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.tidemark.integration.Guide.Step;
@@ -39,6 +40,9 @@ final class YearEndIT {
         Files.readString(PAGE).replace("localhost:8080", address).replace("late=400d", "late=31d");
     var sections = SECTION.matcher(page).results().toList();
     clocks.startClusterAt(Instant.parse(sections.getFirst().group(1)));
+    Answer limit =
+        cluster.node(0).call("PATCH", "/v1/cluster/time", Map.of(), "{\"step_limit\":\"60d\"}");
+    assertEquals(200, limit.status(), limit::toString);
     Map<String, String> variables =
         Map.of(
             "LAUNCHER",

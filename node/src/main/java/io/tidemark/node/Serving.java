@@ -12,6 +12,7 @@ import io.tidemark.core.value.NodeName;
 import io.tidemark.node.access.AccessBootstrap;
 import io.tidemark.node.access.Authorizer;
 import io.tidemark.node.cluster.member.LocalMember;
+import io.tidemark.node.cluster.process.ConfiguredStepLimit;
 import io.tidemark.node.cluster.process.DiskWatch;
 import io.tidemark.node.cluster.process.HeldTimeWatch;
 import io.tidemark.node.cluster.process.OwnIncarnation;
@@ -274,6 +275,13 @@ public final class Serving implements IdIssuing {
         scheduler, "compare disk space with the reserve", DiskWatch.POLL_MILLIS, parts.disk::poll);
     parts.clockReports.start(scheduler);
     Recurring.run(scheduler, "watch for held time", HeldTimeWatch.POLL_MILLIS, heldTime::poll);
+    Recurring.run(
+        scheduler,
+        "watch for jumps of the clock",
+        Issuance.TICK_MILLIS,
+        () -> parts.clockJumps.observe(member.read(View::cluster).replicatedTimeMillis()));
+    Recurring.run(
+        scheduler, "set the step limit", ConfiguredStepLimit.POLL_MILLIS, parts.stepLimit::poll);
     Gauge.builder("tidemark.time.held", heldTime, watch -> watch.isHeld() ? 1 : 0)
         .description("1 while replicated time is held because most voters' clocks jumped ahead")
         .register(registry);

@@ -13,7 +13,9 @@ import io.tidemark.node.access.guard.GuardedTransactions;
 import io.tidemark.node.cluster.member.LocalMember;
 import io.tidemark.node.cluster.peer.Peers;
 import io.tidemark.node.cluster.process.ClockCarryingLog;
+import io.tidemark.node.cluster.process.ClockJumps;
 import io.tidemark.node.cluster.process.ClockReports;
+import io.tidemark.node.cluster.process.ConfiguredStepLimit;
 import io.tidemark.node.cluster.process.DiskWatch;
 import io.tidemark.node.cluster.process.ExtraClockReports;
 import io.tidemark.node.cluster.process.HeldLevel;
@@ -92,6 +94,8 @@ final class ServingComponents {
   final Registration registration;
   final AccessBootstrap accessBootstrap;
   final ClockReports clockReports;
+  final ClockJumps clockJumps;
+  final ConfiguredStepLimit stepLimit;
   final ExtraClockReports extraReports;
   final Issuance issuance;
   final AccessComponents access;
@@ -132,12 +136,16 @@ final class ServingComponents {
     this.log = member;
     VoterClocks clocks =
         new VoterClocks(name, peers::voterClocks, peers::heartbeatClocks, wall, nanos);
+    this.clockJumps = new ClockJumps(wall, nanos);
     ReadGate readGate = new ReadGate(state);
     this.proposer =
         new Proposer(
             readGate.watching(
                 new AdaptiveTimeoutLog(
-                    new ClockCarryingLog(log, clocks, nanos), member::appliedIndex, limits, nanos)),
+                    new ClockCarryingLog(log, clocks, clockJumps, nanos),
+                    member::appliedIndex,
+                    limits,
+                    nanos)),
             name,
             wall,
             nanos,
@@ -160,6 +168,7 @@ final class ServingComponents {
         new AccessBootstrap(
             name, rootKey, config.start().existingRootKeyFile(), proposer, state, scheduler);
     this.clockReports = new ClockReports(proposer, wall, limits);
+    this.stepLimit = new ConfiguredStepLimit(config.start().stepLimitMillis(), proposer, state);
     this.printing =
         new SequencePrinting(
             config.name(),

@@ -90,6 +90,10 @@ final class Dispatcher {
     if (!registers && !transition.isCurrent(envelope)) {
       return IncarnationRules.superseded(transition, envelope);
     }
+    // The leader logs the archive's commands past its proposer, so they don't state its lead.
+    if (!(envelope.command() instanceof ArchiveCommand)) {
+      transition.reportLead(envelope.proposer(), envelope.clockMillis(), registers);
+    }
     transition.reportClock(envelope.proposer(), envelope.clockMillis());
     return TenantGuard.decide(transition, envelope, Dispatcher::route);
   }

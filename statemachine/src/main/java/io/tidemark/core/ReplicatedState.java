@@ -34,7 +34,8 @@ import java.util.List;
  *   <li>The windows of a time line never overlap: each starts at or after the previous one's end.
  *   <li>Incarnation and namespace numbers are never reused.
  *   <li>Replicated time never decreases, and never exceeds the time that a majority of the voters'
- *       clocks has reached. It takes a step above the limit only if an operator accepts it.
+ *       clocks has reached. It takes a step above the limit, or follows clocks that jumped, only if
+ *       an operator accepts it.
  * </ol>
  */
 public final class ReplicatedState {
@@ -76,7 +77,7 @@ public final class ReplicatedState {
   /** Applies one entry with the given rules. Tests use this to substitute their own. */
   static List<Reply> apply(Tables tables, LogPosition position, Entry entry, Rules rules) {
     Transition transition = begin(tables, position);
-    transition.carryClocks(entry.clockMillis());
+    transition.carryClocks(entry);
     List<Reply> replies = new ArrayList<>(entry.envelopes().size());
     for (Envelope proposed : entry.envelopes()) {
       Envelope envelope =

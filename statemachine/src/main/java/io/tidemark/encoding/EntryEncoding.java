@@ -14,8 +14,8 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Encodes a log entry as {@code [version, [envelope, ...], ? clocks]}. {@link #decode} accepts
- * everything that {@link #encode} writes.
+ * Encodes a log entry as {@code [version, [envelope, ...], ? clocks, ? lead]}. {@link #decode}
+ * accepts everything that {@link #encode} writes.
  */
 public final class EntryEncoding {
 
@@ -58,7 +58,8 @@ public final class EntryEncoding {
             f.version(VERSION, entry -> finishesUpgrade(entry) ? VERSION : ORDINARY_VERSION);
             return new Entry(
                 f.list(ENVELOPE, Entry::envelopes),
-                f.optional(VOTER_CLOCKS, Entry::clockMillis, Map.of()));
+                f.optional(VOTER_CLOCKS, Entry::clockMillis, Map.of()),
+                f.optional(Codec.NUMBER, Entry::leadMillis, 0L));
           });
 
   private EntryEncoding() {}

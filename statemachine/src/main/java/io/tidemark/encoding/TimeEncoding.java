@@ -4,14 +4,27 @@ import static io.tidemark.encoding.Codec.versioned;
 
 import io.tidemark.core.command.Command;
 import io.tidemark.core.command.Outcome;
+import io.tidemark.core.state.ClockLeadRecord;
 import io.tidemark.core.state.OneRow;
 import io.tidemark.core.state.TimeStepRecord;
 import io.tidemark.core.time.TimeCommand.AcceptStep;
 import io.tidemark.core.time.TimeCommand.SetStepLimit;
 import io.tidemark.core.time.TimeOutcome.TimeRunning;
+import io.tidemark.core.value.NodeName;
+import java.util.SortedMap;
 
 /** Encodes the step limit of replicated time, and its commands and outcome. */
 final class TimeEncoding {
+
+  private static final Codec<SortedMap<NodeName, ClockLeadRecord>> LEADS =
+      Codec.sortedMap(
+          ValueEncoding.NODE,
+          Codec.array(
+              f ->
+                  new ClockLeadRecord(
+                      f.number(ClockLeadRecord::clockMillis),
+                      f.number(ClockLeadRecord::expectedMillis),
+                      f.number(ClockLeadRecord::inheritedMillis))));
 
   private static final Codec<TimeStepRecord> RECORD =
       versioned(
@@ -19,7 +32,9 @@ final class TimeEncoding {
               new TimeStepRecord(
                   f.number(TimeStepRecord::limitMillis),
                   f.number(TimeStepRecord::heldMillis),
-                  f.flag(TimeStepRecord::restored)));
+                  f.flag(TimeStepRecord::restored),
+                  f.optional(Codec.FLAG, TimeStepRecord::chosen, false),
+                  f.optional(LEADS, TimeStepRecord::leads, TimeStepRecord.DEFAULT.leads())));
 
   static final TableEncoding<OneRow, TimeStepRecord> STEP =
       new TableEncoding<>(TimeStepRecord.TABLE, RowKeys.ONE_ROW, RECORD);

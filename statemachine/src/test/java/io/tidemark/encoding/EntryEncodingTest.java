@@ -89,6 +89,7 @@ final class EntryEncodingTest {
                     .close()
                     .open() // No clock readings.
                     .close()
+                    .number(0) // No lead.
                     .text("a field of the entry")
                     .close());
     assertEquals(entry, EntryEncoding.decode(appended));

@@ -536,6 +536,10 @@ final class GoldenFilesTest {
             "reply-time",
             List.of(TimeSamples.OUTCOME, Outcome.Rejected.of(RejectionReason.TIME_HELD, "no"))));
     addRow(goldens, TimeEncoding.STEP, OneRow.KEY, TimeSamples.STEP);
+    goldens.add(variant(TimeEncoding.STEP, "leads", TimeSamples.LEADS));
+    Entry leading = TimeSamples.LEADING;
+    goldens.add(
+        cbor("entry-with-lead", leading, EntryEncoding.encode(leading), EntryEncoding::decode));
   }
 
   private static void addIssuers(List<Golden<?>> goldens) throws IOException {

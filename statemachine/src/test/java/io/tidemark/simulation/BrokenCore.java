@@ -219,7 +219,9 @@ final class BrokenCore {
                 : new Entry(
                     entry.envelopes().stream()
                         .map(envelope -> byRoot(envelope, Principal.of(roots.getFirst())))
-                        .toList()));
+                        .toList(),
+                    entry.clockMillis(),
+                    entry.leadMillis()));
       };
 
   private static Envelope byRoot(Envelope envelope, Principal root) {
@@ -381,7 +383,10 @@ final class BrokenCore {
           Decider.REAL.apply(
               tables,
               position,
-              new Entry(entry.envelopes().stream().map(BrokenCore::asLateRequest).toList()));
+              new Entry(
+                  entry.envelopes().stream().map(BrokenCore::asLateRequest).toList(),
+                  entry.clockMillis(),
+                  entry.leadMillis()));
 
   private static Envelope asLateRequest(Envelope envelope) {
     return envelope.command() instanceof LineCommand.ReserveRange reserve
@@ -485,6 +490,11 @@ final class BrokenCore {
         TimeStepRecord.restore(tables);
         return Decider.REAL.apply(tables, position, entry);
       };
+
+  /** Takes every jump of the clocks for an outage. */
+  static final Decider IGNORES_LEADS =
+      (tables, position, entry) ->
+          Decider.REAL.apply(tables, position, new Entry(entry.envelopes(), entry.clockMillis()));
 
   private static void acceptProposed(
       Tables tables, WindowOwner owner, long nonce, long expectedEnd) {

@@ -19,7 +19,8 @@ final class DateEnds {
               position,
               new Entry(
                   entry.envelopes().stream().map(DateEnds::withoutEnd).toList(),
-                  entry.clockMillis()));
+                  entry.clockMillis(),
+                  entry.leadMillis()));
 
   private DateEnds() {}
 

@@ -26,17 +26,18 @@ final class Faults {
       hurry();
     }
     if (world.scenario.hasBadTimeServer()) {
-      world.scheduler.after(world.scenario.durationMillis() / 2, this::jumpYearsAhead);
+      world.scheduler.after(world.scenario.durationMillis() / 2, this::jumpTogether);
     }
   }
 
   /** All machines but at most one follow a bad time server. */
-  private void jumpYearsAhead() {
+  private void jumpTogether() {
     if (world.members.stream().anyMatch(Faults::limitsTimeSteps)) {
-      world.coverage.saw(Happening.MOST_CLOCKS_JUMPED_YEARS);
-      world.machines.stream()
-          .skip(chance.between(0, 1))
-          .forEach(machine -> jump(machine, 11 * 365 * 24 * HOUR_MILLIS));
+      boolean years = world.scenario.durationMillis() % 16 == 0;
+      world.coverage.saw(
+          years ? Happening.MOST_CLOCKS_JUMPED_YEARS : Happening.MOST_CLOCKS_JUMPED_HOURS);
+      long millis = (years ? 11 * 365 * 24 : 2) * HOUR_MILLIS;
+      world.machines.stream().skip(chance.between(0, 1)).forEach(machine -> jump(machine, millis));
     }
   }
 

@@ -41,6 +41,8 @@ enum Invariant {
   REPLICATED_TIME_FOLLOWS_MAJORITY,
   /** Replicated time takes no step above the limit by itself. */
   TIME_STEP_WITHIN_LIMIT,
+  /** Replicated time steps over an hour only if most voters report that so much has elapsed. */
+  CLOCK_JUMP_HELD,
   /** A namespace number belongs to one name. */
   NAMESPACE_NUMBER_GIVEN_ONCE,
   /** A refused command changes no row and no counter; only clocks may have moved. */

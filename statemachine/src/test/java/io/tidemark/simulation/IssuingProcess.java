@@ -7,6 +7,7 @@ import io.tidemark.core.incarnation.IncarnationCommand;
 import io.tidemark.core.incarnation.IncarnationOutcome;
 import io.tidemark.core.issuer.IssuerCommand;
 import io.tidemark.core.namespace.NamespaceRecord;
+import io.tidemark.core.state.ClockLeadRecord;
 import io.tidemark.core.value.IncarnationNumber;
 import io.tidemark.core.value.NamespaceName;
 import io.tidemark.core.window.WindowCommand;
@@ -49,6 +50,10 @@ final class IssuingProcess {
   private IncarnationNumber incarnation = IncarnationNumber.NONE;
   private @Nullable StampGenerator stamps;
   private long knownReplicatedMillis;
+
+  /** The expected wall time minus boot time. */
+  private long clockOffsetMillis;
+
   private @Nullable HeldSince confirmed;
   private boolean confirming;
   private boolean alive = true;
@@ -59,6 +64,7 @@ final class IssuingProcess {
     this.world = world;
     this.member = member;
     this.processNonce = Long.toHexString(world.chance.anyLong());
+    this.clockOffsetMillis = member.clock().wallMillis() - member.clock().bootMillis();
     this.proposer = new Proposer(world, this);
     this.ranges = new RangeGenerator(world, this);
     this.monotonic = new MonotonicGenerator(world, this, ranges);
@@ -181,7 +187,17 @@ final class IssuingProcess {
   }
 
   void updateReplicatedTime(long replicatedTimeMillis) {
+    SimulatedClock clock = member.clock();
+    if (replicatedTimeMillis > knownReplicatedMillis
+        && clock.wallMillis() - replicatedTimeMillis <= ClockLeadRecord.JUMP_MILLIS_MAX) {
+      clockOffsetMillis = replicatedTimeMillis - clock.bootMillis();
+    }
     knownReplicatedMillis = Math.max(knownReplicatedMillis, replicatedTimeMillis);
+  }
+
+  /** Returns how far a reading of the wall clock has outrun boot time. */
+  long leadMillis(long clockMillis) {
+    return clockMillis - clockOffsetMillis - member.clock().bootMillis();
   }
 
   /** Returns the end of a date that this process chooses now. A date lasts a simulated hour. */

@@ -121,7 +121,9 @@ final class Proposer {
       while (!queue.isEmpty() && commands.size() < BATCH_COMMANDS_MAX) {
         commands.add(queue.remove());
       }
-      Entry entry = new Entry(commands.stream().map(Proposed::envelope).toList());
+      List<Envelope> envelopes = commands.stream().map(Proposed::envelope).toList();
+      long latestMillis = envelopes.stream().mapToLong(Envelope::clockMillis).max().orElseThrow();
+      Entry entry = new Entry(envelopes, Map.of(), process.leadMillis(latestMillis));
       Batch batch = new Batch(nextCall(), entry, commands);
       inFlight.put(batch.call(), batch);
       world.trace.note("%s proposes %s %s", process, batch.call(), entry);

@@ -1,12 +1,16 @@
 package io.tidemark.simulation;
 
 import io.tidemark.core.command.Command;
+import io.tidemark.core.command.Entry;
 import io.tidemark.core.command.Envelope;
 import io.tidemark.core.command.Outcome;
 import io.tidemark.core.command.RejectionReason;
 import io.tidemark.core.command.Reply;
 import io.tidemark.core.incarnation.IncarnationCommand;
+import io.tidemark.core.state.ClockLeadRecord;
+import io.tidemark.core.state.ClusterRecord;
 import io.tidemark.core.state.TimeStepRecord;
+import io.tidemark.core.state.View;
 import io.tidemark.core.value.IncarnationNumber;
 import io.tidemark.core.value.NodeName;
 import io.tidemark.core.value.TimeWindow;
@@ -16,6 +20,7 @@ import io.tidemark.core.window.WorkerKey;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
 
@@ -42,6 +47,13 @@ final class TimeLedger {
   private final Map<Held, TreeMap<Long, TimeWindow>> windows = new HashMap<>();
   private final Set<Ticked> issued = new HashSet<>();
   private final Map<NodeName, Long> reports = new HashMap<>();
+
+  /** By voter, the latest time that a clock has reached without jumping. */
+  private final Map<NodeName, Long> elapsedTo = new HashMap<>();
+
+  /** From where a jump is measured; absent while the next step has no such limit. */
+  private OptionalLong jumpStartMillis = OptionalLong.empty();
+
   private Set<NodeName> voters = Set.of();
   private long replicatedTimeMillis;
 
@@ -95,6 +107,28 @@ final class TimeLedger {
       }
       replicatedTimeMillis = now;
     }
+  }
+
+  /** Checks that an entry has not let replicated time follow a jump of the clocks. */
+  void checkJump(Entry entry, View after) {
+    for (Envelope envelope : entry.envelopes()) {
+      elapsedTo.merge(envelope.proposer(), envelope.clockMillis() - entry.leadMillis(), Math::max);
+    }
+    ClusterRecord cluster = after.cluster();
+    long now = cluster.replicatedTimeMillis();
+    long earliest = now - ClockLeadRecord.JUMP_MILLIS_MAX;
+    long agreeing =
+        voters.stream().filter(node -> elapsedTo.getOrDefault(node, 0L) >= earliest).count();
+    if (jumpStartMillis.orElse(now) < earliest && agreeing <= voters.size() / 2) {
+      throw new InvariantViolation(
+          Invariant.CLOCK_JUMP_HELD,
+          "jumped to %d, but time has elapsed only to %s".formatted(now, elapsedTo));
+    }
+    TimeStepRecord step = TimeStepRecord.of(after);
+    jumpStartMillis =
+        now > 0 && !step.restored() && step.limitsJumps(cluster.featureLevel())
+            ? OptionalLong.of(Math.max(now, cluster.floor().timeMillis()))
+            : OptionalLong.empty();
   }
 
   /** Whether the clock of a refused command counts. */

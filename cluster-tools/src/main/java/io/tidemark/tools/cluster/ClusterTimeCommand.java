@@ -45,14 +45,16 @@ final class ClusterTimeCommand implements Callable<Integer> {
             List.of(
                 Objects.toString(time.replicatedTime(), "-"),
                 Objects.toString(time.heldTime(), "-"),
-                Objects.toString(time.stepLimit(), "-")));
+                Objects.toString(time.stepLimit(), "-"),
+                Objects.toString(time.jumpLimit(), "-")));
     CommandOutput.print(
         spec,
         switch (client.output()) {
           case JSON -> response.text();
           case PLAIN -> Columns.tabbed(rows);
           case TABLE ->
-              Columns.aligned(List.of("REPLICATED TIME", "HELD STEP TO", "STEP LIMIT"), rows);
+              Columns.aligned(
+                  List.of("REPLICATED TIME", "HELD STEP TO", "STEP LIMIT", "JUMP LIMIT"), rows);
         });
     return ExitCode.OK.code();
   }

@@ -28,7 +28,8 @@ final class ClusterTimeSetCommand implements Callable<Integer> {
       names = "--step-limit",
       required = true,
       paramLabel = "DURATION",
-      description = "From 10m to 36500d. A new cluster has 60d.")
+      description =
+          "From 10m to 36500d, or 'default': 1h when clocks jump, and 60d after an outage.")
   private String stepLimit = "";
 
   @Override

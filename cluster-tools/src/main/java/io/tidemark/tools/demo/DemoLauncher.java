@@ -72,6 +72,10 @@ final class DemoLauncher {
             node.http(),
             "--raft",
             node.raft(),
+            // A laptop that sleeps may pause a virtual machine, which looks like a jump of the
+            // clock.
+            "--step-limit",
+            "60d",
             "--peers",
             peers,
             "--cluster-id-file",

@@ -31,9 +31,9 @@ final class ClusterTimeCommandTest {
 
   @Test
   void withoutAHeldStepOnlyTheLimitChanges() {
-    try (FakeNode node = FakeNode.answering(200, "{\"step_limit\":\"6h\"}")) {
+    try (FakeNode node = FakeNode.answering(200, "{\"step_limit\":\"6h\",\"jump_limit\":\"6h\"}")) {
       assertEquals(
-          "-\t-\t6h\n",
+          "-\t-\t6h\t6h\n",
           run("cluster", "time", "accept", "-o", "plain", "--endpoints", node.url()).out());
       assertEquals(1, node.calls().size());
       run("cluster", "time", "set", "--step-limit=6h", "--endpoints", node.url());

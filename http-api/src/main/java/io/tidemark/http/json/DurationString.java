@@ -9,4 +9,8 @@ import java.lang.annotation.Target;
 /** Marks a string that holds a {@linkplain DurationText duration}, such as {@code 15m}. */
 @Retention(RetentionPolicy.RUNTIME)
 @Target({ElementType.FIELD, ElementType.METHOD, ElementType.PARAMETER})
-public @interface DurationString {}
+public @interface DurationString {
+
+  /** Words that may stand in place of a duration. */
+  String[] or() default {};
+}

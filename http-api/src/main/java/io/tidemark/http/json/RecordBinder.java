@@ -160,7 +160,9 @@ public final class RecordBinder {
           return "must be one of " + ApiNames.list(values);
         }
       }
-      if (accessor.isAnnotationPresent(DurationString.class)
+      DurationString duration = accessor.getAnnotation(DurationString.class);
+      if (duration != null
+          && !List.of(duration.or()).contains(value.toString())
           && DurationText.parse(value.toString()).isEmpty()) {
         return DurationText.FAULT;
       }

@@ -1,8 +1,6 @@
 package io.tidemark.node.config;
 
 import java.nio.file.Path;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,8 +18,6 @@ public record BackupSchedule(
 
   static final long INTERVAL_MILLIS_MIN = 10_000;
 
-  private static final Pattern INTERVAL = Pattern.compile("([1-9]\\d{0,5})([smhd])");
-
   /**
    * Reads {@code 90s}, {@code 30m}, {@code 6h} or {@code 1d}.
    *
@@ -29,19 +25,7 @@ public record BackupSchedule(
    * @throws IllegalArgumentException if the text is anything else, or less than 10 seconds
    */
   static long interval(String text) {
-    Matcher matcher = INTERVAL.matcher(text);
-    if (!matcher.matches()) {
-      throw new IllegalArgumentException(
-          "'%s' is not a duration like 90s, 30m, 6h or 1d".formatted(text));
-    }
-    long unitMillis =
-        switch (matcher.group(2)) {
-          case "s" -> 1_000;
-          case "m" -> 60_000;
-          case "h" -> 3_600_000;
-          default -> 86_400_000;
-        };
-    long millis = Long.parseLong(matcher.group(1)) * unitMillis;
+    long millis = SettingText.parseMillis(text);
     if (millis < INTERVAL_MILLIS_MIN) {
       throw new IllegalArgumentException("'%s' is less than 10s".formatted(text));
     }

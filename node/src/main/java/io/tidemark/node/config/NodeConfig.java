@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collections;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -55,16 +56,19 @@ public record NodeConfig(
    *     authentication. Read only when such a cluster is formed
    * @param skipEntry a log entry to skip because it fails on every member
    * @param move whether addresses in {@code peers} are meant to differ from the recorded ones
+   * @param stepLimitMillis the step limit of replicated time for a cluster that has none of its own
    */
   public record StartOptions(
       @Nullable String join,
       Discovery discovery,
       @Nullable Path rootKeyFile,
       Optional<LogPosition> skipEntry,
-      Move move) {
+      Move move,
+      OptionalLong stepLimitMillis) {
 
     public static final StartOptions DEFAULT =
-        new StartOptions(null, Discovery.FOUNDER, null, Optional.empty(), Move.NONE);
+        new StartOptions(
+            null, Discovery.FOUNDER, null, Optional.empty(), Move.NONE, OptionalLong.empty());
 
     /** Returns the root key file, unless there is none or it was deleted after use. */
     public @Nullable Path existingRootKeyFile() {

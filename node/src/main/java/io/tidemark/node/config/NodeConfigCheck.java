@@ -16,6 +16,7 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeSet;
@@ -44,6 +45,7 @@ final class NodeConfigCheck {
     NodeLimits limits = new LimitsCheck(given).limits();
     LogPosition skipEntry = given.parse(Settings.SKIP_ENTRY);
     Move move = given.parse(Settings.MOVE);
+    Long stepLimit = given.parse(Settings.STEP_LIMIT);
     UpgradeMode upgrade = given.parse(Settings.UPGRADE);
     Path rootKeyFile = given.parse(Settings.ROOT_KEY_FILE);
     HostPort redis = given.parse(Settings.REDIS);
@@ -74,7 +76,12 @@ final class NodeConfigCheck {
             requireNonNull(raft),
             peers,
             new StartOptions(
-                join, discovery, rootKeyFile, Optional.ofNullable(skipEntry), requireNonNull(move)),
+                join,
+                discovery,
+                rootKeyFile,
+                Optional.ofNullable(skipEntry),
+                requireNonNull(move),
+                stepLimit == null ? OptionalLong.empty() : OptionalLong.of(stepLimit)),
             requireNonNull(limits),
             backup,
             peerTls,

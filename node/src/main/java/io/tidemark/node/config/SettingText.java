@@ -1,5 +1,6 @@
 package io.tidemark.node.config;
 
+import io.tidemark.core.time.TimeCommand.SetStepLimit;
 import io.tidemark.core.value.LogPosition;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
@@ -11,8 +12,33 @@ import java.util.stream.Collectors;
 /** Parses and formats the values of settings whose types can't do so themselves. */
 final class SettingText {
   private static final Pattern POSITION = Pattern.compile("(\\d{1,18}):(\\d{1,18})");
+  private static final Pattern DURATION = Pattern.compile("([1-9]\\d{0,5})([smhd])");
 
   private SettingText() {}
+
+  static long parseMillis(String text) {
+    Matcher matcher = DURATION.matcher(text);
+    if (!matcher.matches()) {
+      throw new IllegalArgumentException(
+          "'%s' is not a duration like 90s, 30m, 6h or 1d".formatted(text));
+    }
+    long unitMillis =
+        switch (matcher.group(2)) {
+          case "s" -> 1_000;
+          case "m" -> 60_000;
+          case "h" -> 3_600_000;
+          default -> 86_400_000;
+        };
+    return Long.parseLong(matcher.group(1)) * unitMillis;
+  }
+
+  static long parseStepLimit(String text) {
+    SetStepLimit limit = new SetStepLimit(parseMillis(text));
+    if (!limit.isValid()) {
+      throw new IllegalArgumentException("'%s' is not %s".formatted(text, SetStepLimit.RANGE));
+    }
+    return limit.millis();
+  }
 
   static Path parsePath(String text) {
     try {

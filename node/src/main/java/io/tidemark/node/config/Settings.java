@@ -161,6 +161,19 @@ public final class Settings {
                   + " finish' (default: automatic).")
           .reportedAs(NodeConfig::upgrade);
 
+  static final Setting<Long> STEP_LIMIT =
+      define("step_limit", "TIME", SettingText::parseStepLimit)
+          .example("60d")
+          .help(
+              "Run 'tidemark cluster time set' with this limit at startup, unless the cluster has"
+                  + " one. For machines that get paused (default: none).")
+          .reportedAs(
+              config ->
+                  config.start().stepLimitMillis().stream()
+                      .mapToObj(millis -> millis / 1_000 + "s")
+                      .findFirst()
+                      .orElse(null));
+
   static final Setting<String> ZONE =
       define("zone", "ZONE", Zones::parseName)
           .example("eu-west-1a")

@@ -1,9 +1,11 @@
 package io.tidemark.node.operate;
 
+import io.tidemark.core.state.ClockLeadRecord;
 import io.tidemark.core.state.TimeStepRecord;
 import io.tidemark.core.state.View;
 import io.tidemark.core.time.TimeCommand;
 import io.tidemark.core.time.TimeOutcome;
+import io.tidemark.core.value.FeatureLevel;
 import io.tidemark.node.log.ClientCommands;
 import io.tidemark.node.log.ClusterState;
 import io.tidemark.node.service.request.RequestContext;
@@ -24,28 +26,37 @@ public final class TimeService {
    *
    * @param heldMillis where the held step leads; 0 if there is none
    * @param limitMillis 0 if the feature level has no limit
+   * @param jumpLimitMillis the limit for clocks that jump while the voters run
    */
-  public record Status(long replicatedMillis, long heldMillis, long limitMillis) {}
+  public record Status(
+      long replicatedMillis, long heldMillis, long limitMillis, long jumpLimitMillis) {}
 
   public Status get() {
     return state.read(TimeService::status);
   }
 
   public Status change(RequestContext context, TimeCommand command) {
-    int needed = command.featureLevel();
+    int needed =
+        command.equals(TimeCommand.SetStepLimit.DEFAULT)
+            ? FeatureLevel.CLOCK_LEADS
+            : command.featureLevel();
     state.requireFeatureLevel(
         needed,
         _ ->
-            "replicated time has no step limit below feature level %d; upgrade every member and finish the upgrade first"
+            "this change of replicated time needs feature level %d; upgrade every member and finish the upgrade first"
                 .formatted(needed));
-    var running = commands.untilProposed(context, command, TimeOutcome.TimeRunning.class).outcome();
-    return new Status(running.replicatedMillis(), 0, running.limitMillis());
+    var _ = commands.untilProposed(context, command, TimeOutcome.TimeRunning.class);
+    return get();
   }
 
   private static Status status(View view) {
     TimeStepRecord step = TimeStepRecord.of(view);
-    boolean limited = view.cluster().featureLevel() >= TimeStepRecord.TABLE.featureLevel();
+    int level = view.cluster().featureLevel();
+    long limitMillis = level >= TimeStepRecord.TABLE.featureLevel() ? step.limitMillis() : 0;
     return new Status(
-        view.cluster().replicatedTimeMillis(), step.heldMillis(), limited ? step.limitMillis() : 0);
+        view.cluster().replicatedTimeMillis(),
+        step.heldMillis(),
+        limitMillis,
+        step.limitsJumps(level) ? ClockLeadRecord.JUMP_MILLIS_MAX : limitMillis);
   }
 }

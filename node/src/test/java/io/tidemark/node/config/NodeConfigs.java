@@ -6,6 +6,7 @@ import io.tidemark.node.random.Records;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.SortedMap;
 import org.jspecify.annotations.Nullable;
 
@@ -28,7 +29,8 @@ public final class NodeConfigs {
         ClientPorts.of(http),
         raft,
         peers,
-        new StartOptions(join, Discovery.FOUNDER, null, Optional.empty(), Move.NONE),
+        new StartOptions(
+            join, Discovery.FOUNDER, null, Optional.empty(), Move.NONE, OptionalLong.empty()),
         NodeLimits.DEFAULT,
         null,
         PeerTls.OFF,

@@ -84,7 +84,9 @@ final class NodeSteps {
 
   /** A request arrives while the clock is years ahead. Replicated time must not follow. */
   static Step duringClockJump(Dice dice, Step request) {
-    Command limit = new TimeCommand.SetStepLimit(Duration.ofDays(dice.pick(1, 400)).toMillis());
+    Command limit =
+        new TimeCommand.SetStepLimit(
+            Duration.ofDays(dice.pick(0, 1, 60, 400)).toMillis()); // 0 restores the default.
     return client -> {
       Cluster cluster = client.cluster();
       if (cluster.log().read(view -> view.cluster().featureLevel()) < limit.featureLevel()) {

@@ -1,5 +1,6 @@
 package io.tidemark.core.state;
 
+import io.tidemark.core.command.Entry;
 import io.tidemark.core.command.Envelope;
 import io.tidemark.core.command.Outcome;
 import io.tidemark.core.fault.BrokenInvariantException;
@@ -12,9 +13,7 @@ import io.tidemark.core.value.Membership;
 import io.tidemark.core.value.NodeName;
 import io.tidemark.core.value.RequestHash;
 import java.util.ArrayDeque;
-import java.util.ArrayList;
 import java.util.Deque;
-import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.SortedSet;
@@ -64,6 +63,9 @@ public final class Transition {
 
   /** The clocks of other voters that the entry carries, until they have been used. */
   private Map<NodeName, Long> carriedClocks = Map.of();
+
+  /** How far the proposer's clock has outrun elapsed time, as the entry says. */
+  private long leadMillis;
 
   /** Whether the entry's clocks show that replicated time is current. */
   private boolean timeConfirmed;
@@ -249,9 +251,26 @@ public final class Transition {
     return changed;
   }
 
-  /** Sets the clocks of other voters that the entry carries. */
-  public void carryClocks(Map<NodeName, Long> clocks) {
-    carriedClocks = clocks;
+  /** Takes what the entry says about the voters' clocks. */
+  public void carryClocks(Entry entry) {
+    carriedClocks = entry.clockMillis();
+    leadMillis = entry.leadMillis();
+  }
+
+  /**
+   * Records whether a voter's clock has jumped. Call it before {@link #reportClock}.
+   *
+   * @param restarted whether this is the first report of a new process
+   */
+  public void reportLead(NodeName node, long millis, boolean restarted) {
+    TimeStepRecord step = TimeStepRecord.of(tables);
+    if (step.limitsJumps(featureLevel)
+        && !isFirstStep(step)
+        && voters().contains(node)
+        && ClockReadings.isValid(millis)) {
+      ClockLeadRecord report = ClockLeadRecord.of(millis, leadMillis);
+      step.report(tables, voters(), stepStartMillis(), node, report, restarted);
+    }
   }
 
   /**
@@ -266,7 +285,7 @@ public final class Transition {
       // The commands of an entry carry the same clock.
       if (!timed || known == null || known != millis) {
         timed = true;
-        stored = majorityTimeMillis(voters(), clockMillis.values());
+        stored = ClockReadings.majorityMillis(voters(), clockMillis.values());
       }
     }
     if (!carriedClocks.isEmpty() && featureLevel >= FeatureLevel.ENTRY_CLOCKS) {
@@ -290,9 +309,9 @@ public final class Transition {
   private void advanceWithinLimit(long storedMillis, long carriedMillis, long proposerMillis) {
     TimeStepRecord step = TimeStepRecord.of(tables);
     long boundMillis =
-        replicatedTimeMillis == 0 || step.restored()
+        isFirstStep(step)
             ? Long.MAX_VALUE
-            : Math.max(replicatedTimeMillis, before.floor().timeMillis()) + step.limitMillis();
+            : step.boundMillis(stepStartMillis(), voters(), featureLevel);
     long majorityMillis = carriedMillis > 0 ? carriedMillis : storedMillis;
     if (majorityMillis > boundMillis) {
       step.hold(tables, majorityMillis);
@@ -301,6 +320,15 @@ public final class Transition {
       advanceTime(
           storedMillis > boundMillis ? carriedMillis : Math.max(storedMillis, carriedMillis));
     }
+  }
+
+  /** The first step of a new or restored cluster has no limit. */
+  private boolean isFirstStep(TimeStepRecord step) {
+    return replicatedTimeMillis == 0 || step.restored();
+  }
+
+  private long stepStartMillis() {
+    return Math.max(replicatedTimeMillis, before.floor().timeMillis());
   }
 
   /** Takes the held step. This can't be rolled back. */
@@ -440,19 +468,5 @@ public final class Transition {
             before.lineage(),
             before.floor()),
         servedMillis());
-  }
-
-  /**
-   * Returns the latest time that a majority of the voters' reported clocks has reached.
-   *
-   * @return Unix time in milliseconds; 0 if fewer than a majority have reported
-   */
-  private static long majorityTimeMillis(
-      SortedSet<NodeName> voters, Iterable<Long> reportedMillis) {
-    List<Long> latestFirst = new ArrayList<>();
-    reportedMillis.forEach(latestFirst::add);
-    latestFirst.sort((a, b) -> Long.compare(b, a));
-    int majority = voters.size() / 2 + 1;
-    return latestFirst.size() < majority ? 0 : latestFirst.get(majority - 1);
   }
 }

@@ -18,6 +18,9 @@ public sealed interface TimeCommand extends Command {
     public static final Duration MIN = Duration.ofMinutes(10);
     public static final Duration MAX = Duration.ofDays(36_500);
 
+    /** Removes an operator's limit, from {@link FeatureLevel#CLOCK_LEADS} on. */
+    public static final SetStepLimit DEFAULT = new SetStepLimit(0);
+
     /** Describes the valid limits. */
     public static final String RANGE = "from %dm to %dd".formatted(MIN.toMinutes(), MAX.toDays());
 

@@ -20,6 +20,7 @@ import io.tidemark.core.line.LineCommand;
 import io.tidemark.core.state.OneRow;
 import io.tidemark.core.state.TimeStepRecord;
 import io.tidemark.core.state.Transition;
+import io.tidemark.core.value.FeatureLevel;
 import io.tidemark.core.value.TenantId;
 import io.tidemark.core.window.WindowCommand;
 import java.time.Instant;
@@ -36,7 +37,8 @@ public final class TimeRules {
     return !step.isHeld() || worksWhileHeld(command)
         ? null
         : Rejected.of(
-            RejectionReason.TIME_HELD, step.describeHold(transition.replicatedTimeMillis()));
+            RejectionReason.TIME_HELD,
+            step.describeHold(transition.cluster(), transition.replicatedTimeMillis()));
   }
 
   /**
@@ -72,16 +74,17 @@ public final class TimeRules {
 
   private static Outcome setLimit(
       Transition transition, Envelope envelope, TimeCommand.SetStepLimit limit) {
-    if (!limit.isValid()) {
+    boolean recordsChoice = transition.featureLevel() >= FeatureLevel.CLOCK_LEADS;
+    boolean resets = recordsChoice && limit.equals(TimeCommand.SetStepLimit.DEFAULT);
+    if (!resets && !limit.isValid()) {
       return Rejected.of(
           RejectionReason.BAD_COMMAND, "the step limit must be " + TimeCommand.SetStepLimit.RANGE);
     }
     TimeStepRecord step = TimeStepRecord.of(transition.view());
-    if (step.limitMillis() != limit.millis()) {
+    long millis = resets ? TimeStepRecord.DEFAULT.limitMillis() : limit.millis();
+    if (step.limitMillis() != millis || step.limitsJumps(transition.featureLevel()) != resets) {
       transition.put(
-          TimeStepRecord.TABLE,
-          OneRow.KEY,
-          new TimeStepRecord(limit.millis(), step.heldMillis(), step.restored()));
+          TimeStepRecord.TABLE, OneRow.KEY, step.withLimit(millis, recordsChoice && !resets));
       addEvent(
           transition,
           envelope,

@@ -1,6 +1,8 @@
 package io.tidemark.core.value;
 
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
@@ -35,6 +37,19 @@ public final class ClockReadings {
     this.majority = voters.size() / 2 + 1;
     this.ascending = Arrays.copyOf(readings, count);
     Arrays.sort(ascending);
+  }
+
+  /**
+   * Returns the latest time that a majority of the voters' reported clocks has reached.
+   *
+   * @return Unix time in milliseconds; 0 if fewer than a majority have reported
+   */
+  public static long majorityMillis(Set<NodeName> voters, Iterable<Long> reportedMillis) {
+    List<Long> latestFirst = new ArrayList<>();
+    reportedMillis.forEach(latestFirst::add);
+    latestFirst.sort((a, b) -> Long.compare(b, a));
+    int majority = voters.size() / 2 + 1;
+    return latestFirst.size() < majority ? 0 : latestFirst.get(majority - 1);
   }
 
   public static boolean isValid(long millis) {

@@ -261,6 +261,9 @@ public final class FeatureLevel {
   /** Enables recording that a transaction was reopened, after which commands need its attempt. */
   public static final int REOPENED_TRANSACTIONS = 13;
 
+  /** Enables holding a step of replicated time because the voters saw their clocks jump. */
+  public static final int CLOCK_LEADS = 13;
+
   /** The highest level that this version supports. */
   public static final int LATEST = 13;
 

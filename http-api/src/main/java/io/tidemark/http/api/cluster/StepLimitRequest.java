@@ -9,19 +9,25 @@ import io.tidemark.node.service.request.DurationText;
 /**
  * The request that changes the step limit of replicated time.
  *
- * @param stepLimit the largest step that needs no confirmation, from 10m to 36500d
+ * @param stepLimit the largest step that needs no confirmation, from 10m to 36500d; or "default"
+ *     for 1h when clocks jump, and 60d after an outage
  */
-public record StepLimitRequest(@DurationString String stepLimit) implements Validated {
+public record StepLimitRequest(@DurationString(or = StepLimitRequest.DEFAULT) String stepLimit)
+    implements Validated {
+
+  static final String DEFAULT = "default";
 
   @Override
   public void validate(FieldErrors errors) {
-    if (!stepLimit.isEmpty() && !toCommand().isValid()) {
+    if (!stepLimit.isEmpty() && !stepLimit.equals(DEFAULT) && !toCommand().isValid()) {
       errors.addError("step_limit", "must be " + SetStepLimit.RANGE);
     }
   }
 
   /** Converts the request. */
   public SetStepLimit toCommand() {
-    return new SetStepLimit(DurationText.parse(stepLimit).orElse(0));
+    return stepLimit.equals(DEFAULT)
+        ? SetStepLimit.DEFAULT
+        : new SetStepLimit(DurationText.parse(stepLimit).orElse(0));
   }
 }

@@ -1,28 +1,34 @@
 package io.tidemark.node.cluster.process;
 
 import io.tidemark.core.command.Entry;
+import io.tidemark.core.command.Envelope;
 import io.tidemark.node.log.LogWriter;
 import io.tidemark.node.log.ReplicatedLog;
 import io.tidemark.node.log.Submission;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
 /**
- * Adds the voters' clocks to every entry, so that replicated time is current when the entry is
- * applied. Without recent readings, it leaves that to the leader if it can, and otherwise waits. It
- * requests readings in both cases, so that the leader need not rewrite every entry of a busy node.
+ * Adds the voters' clocks and the lead of this node's clock to every entry, so that replicated time
+ * is current when the entry is applied. Without recent readings, it leaves that to the leader if it
+ * can, and otherwise waits. It requests readings in both cases, so that the leader need not rewrite
+ * every entry of a busy node.
  */
 public final class ClockCarryingLog implements LogWriter {
 
   private final ReplicatedLog log;
   private final VoterClocks clocks;
+  private final ClockJumps jumps;
   private final LongSupplier nanos;
 
   /** Wraps the log that receives the entries. */
-  public ClockCarryingLog(ReplicatedLog log, VoterClocks clocks, LongSupplier nanos) {
+  public ClockCarryingLog(
+      ReplicatedLog log, VoterClocks clocks, ClockJumps jumps, LongSupplier nanos) {
     this.log = log;
     this.clocks = clocks;
+    this.jumps = jumps;
     this.nanos = nanos;
   }
 
@@ -40,8 +46,7 @@ public final class ClockCarryingLog implements LogWriter {
     if (recent.isDone()) {
       return withClocks(entry, timeoutMillis);
     }
-    return log.submitWithLeaderClocks(
-            new Entry(entry.envelopes(), clocks.readings()), timeoutMillis)
+    return log.submitWithLeaderClocks(timed(entry), timeoutMillis)
         .orElseGet(() -> submitAfter(recent, entry, timeoutMillis));
   }
 
@@ -56,6 +61,13 @@ public final class ClockCarryingLog implements LogWriter {
   }
 
   private CompletableFuture<Submission> withClocks(Entry entry, long timeoutMillis) {
-    return log.submit(new Entry(entry.envelopes(), clocks.readings()), timeoutMillis);
+    return log.submit(timed(entry), timeoutMillis);
+  }
+
+  private Entry timed(Entry entry) {
+    List<Envelope> envelopes = entry.envelopes();
+    long leadMillis =
+        envelopes.isEmpty() ? 0 : jumps.leadMillis(envelopes.getFirst().clockMillis());
+    return new Entry(envelopes, clocks.readings(), leadMillis);
   }
 }

@@ -1,5 +1,6 @@
 package io.tidemark.node.cluster.process;
 
+import io.tidemark.core.state.ClusterRecord;
 import io.tidemark.core.state.TimeStepRecord;
 import io.tidemark.core.state.View;
 import io.tidemark.node.log.StateReader;
@@ -46,6 +47,9 @@ public final class HeldTimeWatch {
 
   private static String describe(View view) {
     TimeStepRecord step = TimeStepRecord.of(view);
-    return step.isHeld() ? step.describeHold(view.cluster().replicatedTimeMillis()) : "";
+    ClusterRecord cluster = view.cluster();
+    return step.isHeld() && !step.awaitsReports(cluster)
+        ? step.describeHold(cluster, cluster.replicatedTimeMillis())
+        : "";
   }
 }

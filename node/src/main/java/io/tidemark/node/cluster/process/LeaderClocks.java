@@ -67,7 +67,7 @@ public final class LeaderClocks {
       Map<NodeName, Long> readings = new HashMap<>(entry.clockMillis());
       readings.putAll(clocks.readings());
       readings.put(self, wall.millis());
-      return EntryEncoding.encode(new Entry(entry.envelopes(), readings));
+      return EntryEncoding.encode(new Entry(entry.envelopes(), readings, entry.leadMillis()));
     } catch (EncodingException | IllegalArgumentException e) {
       return encoded;
     }

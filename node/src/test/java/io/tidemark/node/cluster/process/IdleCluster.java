@@ -27,7 +27,7 @@ public final class IdleCluster implements StateReader {
       new VoterClocks(new NodeName("n1"), _ -> readClocks(), Optional::empty, n1.clock, ticker);
   public final Proposer proposer =
       new Proposer(
-          new ClockCarryingLog(n1.log, clocks, ticker),
+          new ClockCarryingLog(n1.log, clocks, new ClockJumps(n1.clock, ticker), ticker),
           new NodeName("n1"),
           n1.clock,
           ticker,

@@ -45,6 +45,7 @@ final class LeaderClocksTest {
       new ClockCarryingLog(
           new Route(),
           new VoterClocks(node(5), _ -> requestClocks(), Optional::empty, wall, ticker),
+          new ClockJumps(wall, ticker),
           ticker);
 
   @Test
