@@ -74,21 +74,26 @@ public final class TestCluster {
   /** Advances the clock of every node, and has every voter report it. Accepts a long step. */
   public void passMillis(long millis) {
     nowMillis += millis;
-    for (NodeName voter : cluster().voters()) {
-      apply(
-          envelope(
-              voter,
-              cluster().current().getOrDefault(voter, IncarnationNumber.NONE),
-              nowMillis,
-              ++lastNonce,
-              new IncarnationCommand.ReportClock()));
-    }
+    cluster().voters().forEach(this::reportClock);
     if (store.read(TimeStepRecord::of).isHeld()) {
       NodeName voter = cluster().voters().first();
       new TestProcess(this, voter, cluster().current().getOrDefault(voter, IncarnationNumber.NONE))
           .propose(new TimeCommand.AcceptStep(nowMillis));
     }
     assertEquals(nowMillis, cluster().replicatedTimeMillis());
+    if (!store.read(TimeStepRecord::of).leads().isEmpty()) {
+      reportClock(cluster().voters().first()); // The next entry drops the reports of a long step.
+    }
+  }
+
+  private void reportClock(NodeName voter) {
+    apply(
+        envelope(
+            voter,
+            cluster().current().getOrDefault(voter, IncarnationNumber.NONE),
+            nowMillis,
+            ++lastNonce,
+            new IncarnationCommand.ReportClock()));
   }
 
   /** Advances served time by more than this, an hour at a time. None of it counts as an outage. */

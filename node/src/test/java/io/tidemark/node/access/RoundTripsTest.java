@@ -180,12 +180,15 @@ final class RoundTripsTest {
     transactions.reserve(ANYONE, opening("a", INVOICES));
     lagging = true;
     pass(Duration.ofDays(1));
-    elsewhere.reserve(ANYONE, opening("a", CREDITS));
+    long current = elsewhere.reserve(ANYONE, opening("a", CREDITS)).attempt();
 
     assertEquals(
-        Problem.Code.NOT_ALLOWED,
+        Problem.Code.TRANSACTION_ENDED,
         problemOf(() -> transactions.voidTransaction(adminOf("inv*"), "a", "", NONE)).code());
-    assertEquals("20260102-2", idOf(transactions.commit(adminOf(pattern), "a", false, NONE)));
+    assertEquals(
+        Problem.Code.NOT_ALLOWED,
+        problemOf(() -> transactions.voidTransaction(adminOf("inv*"), "a", "", current)).code());
+    assertEquals("20260102-2", idOf(transactions.commit(adminOf(pattern), "a", false, current)));
   }
 
   @Test
@@ -193,10 +196,11 @@ final class RoundTripsTest {
     transactions.reserve(ANYONE, opening("a", INVOICES));
     lagging = true;
     pass(Duration.ofDays(1));
-    elsewhere.reserve(ANYONE, opening("a", CREDITS));
+    long current = elsewhere.reserve(ANYONE, opening("a", CREDITS)).attempt();
 
     Problem problem =
-        costs(1, 1, () -> problemOf(() -> transactions.commit(adminOf("inv*"), "a", false, NONE)));
+        costs(
+            0, 1, () -> problemOf(() -> transactions.commit(adminOf("inv*"), "a", false, current)));
     assertEquals(Problem.Code.NOT_ALLOWED, problem.code());
   }
 

@@ -25,6 +25,8 @@ import io.tidemark.core.namespace.SequenceMode;
 import io.tidemark.core.namespace.SequenceRule;
 import io.tidemark.core.namespace.SequenceRule.RangeSize;
 import io.tidemark.core.register.RegisterCluster.Line;
+import io.tidemark.core.transaction.IssueScope;
+import io.tidemark.core.transaction.TransactionCommand;
 import io.tidemark.core.transaction.TransactionItem;
 import io.tidemark.core.transaction.TransactionOutcome;
 import io.tidemark.core.transaction.TransactionRecord;
@@ -112,6 +114,7 @@ final class RandomRegisterTest {
     private final Set<Slot> handedOut = new HashSet<>();
     private final List<Booking> books = new ArrayList<>();
     private final Map<String, Line> undecided = new LinkedHashMap<>();
+    private final Map<String, Long> attempts = new HashMap<>();
     private final Map<Line, Long> marksInBackup = new HashMap<>();
     private int names;
 
@@ -207,11 +210,10 @@ final class RandomRegisterTest {
     }
 
     private void open(Line line, String id) {
-      TransactionItem item =
-          cluster
-              .transaction(RegisterCluster.open(line, id, random.nextBoolean()))
-              .items()
-              .getFirst();
+      TransactionRecord opened =
+          cluster.transaction(RegisterCluster.open(line, id, random.nextBoolean()));
+      attempts.put(id, opened.attempt());
+      TransactionItem item = opened.items().getFirst();
       if (item.isNumbered()) {
         handOut(line, item.numbers().range().first());
       }
@@ -224,9 +226,13 @@ final class RandomRegisterTest {
       }
       String id = oneOf(List.copyOf(undecided.keySet()));
       Line line = Objects.requireNonNull(undecided.remove(id));
+      long attempt = attempts.get(id);
       if (random.nextInt(4) == 0) {
-        cluster.transaction(TestCommands.voidTransaction(id, ""));
-      } else if (cluster.propose(RegisterCluster.commit(line, id))
+        cluster.transaction(
+            new TransactionCommand.VoidTransaction(id, "", attempt, IssueScope.UNSTATED));
+      } else if (cluster.propose(
+              new TransactionCommand.Commit(
+                  id, List.of(line.place()), attempt, IssueScope.UNSTATED))
           instanceof TransactionOutcome.TransactionStored(TransactionRecord committed, boolean _)) {
         TransactionItem item = committed.items().getFirst();
         recordDocument(
