@@ -216,7 +216,7 @@ final class QueryParametersTest extends SharedServer {
         switch (group(operation)) {
           case "numbering" -> "closed_through|overwrite|immediate_retention";
           case "Files" -> "overwrite";
-          case "Cluster" -> "step_limit|time";
+          case "Cluster" -> "step_limit|time|pattern|skip_bound";
           case "Access" -> "claims|search|state|to|page_size|include_deleted";
           default -> "";
         });
