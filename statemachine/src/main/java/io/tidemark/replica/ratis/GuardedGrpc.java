@@ -191,8 +191,9 @@ public final class GuardedGrpc implements RpcType {
     @Override
     public CompletableFuture<AppendEntriesReplyProto> append(AppendEntriesRequestProto request)
         throws IOException {
-      ListenerPromotion.prepare(division(server, request.getServerRequest()));
-      return server.appendEntriesAsync(request);
+      RaftServer.Division division = division(server, request.getServerRequest());
+      ListenerPromotion.prepare(division);
+      return LoggedConfigurations.append(server, division, request);
     }
 
     @Override

@@ -5,6 +5,7 @@ import java.lang.reflect.Method;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
+import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.thirdparty.io.grpc.ManagedChannel;
 import org.apache.ratis.util.TimeDuration;
 
@@ -52,6 +53,8 @@ final class RatisInternals {
           long.class,
           long.class,
           boolean.class);
+  static final Method SET_CONFIGURATION =
+      method("server.impl.ServerState", "setRaftConf", boolean.class, LogEntryProto.class);
   static final Method RESET_CONNECT_BACKOFF =
       method("grpc.server.GrpcServerProtocolClient", "resetConnectBackoff", void.class);
   static final Method INIT_ELECTION =
