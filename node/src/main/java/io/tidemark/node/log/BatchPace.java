@@ -20,6 +20,8 @@ final class BatchPace {
   /** Each entry lowers {@link #concurrency} by one part in this many. */
   private static final int DECAY_PARTS = 16;
 
+  private static final int PASSING_ENTRIES_MAX = 4;
+
   private static final long WAIT_MILLIS_MIN = 2;
   private static final long BUSY_WAIT_MILLIS_MAX = 12;
 
@@ -50,6 +52,14 @@ final class BatchPace {
   /** Keeps the commands that are released together from merging into a single entry in flight. */
   int backlogSizeMax() {
     return Math.max(BUSY_COMMANDS, Math.ceilDiv(concurrency, 2));
+  }
+
+  /**
+   * Returns whether a command may pass a backlog in an entry of its own. The bound keeps many quiet
+   * tenants from splitting the log into tiny entries.
+   */
+  boolean mayPassBacklog() {
+    return entriesInFlight < PASSING_ENTRIES_MAX;
   }
 
   /**

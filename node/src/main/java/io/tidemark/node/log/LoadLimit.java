@@ -17,7 +17,11 @@ final class LoadLimit {
    */
   static final int MIN = 128;
 
-  private static final long TARGET_MILLIS_MIN = 25;
+  /** A quiet tenant's request waits about this long for the entries ahead of it. */
+  private static final long TARGET_MILLIS_MIN = 12;
+
+  /** An import can't be split, and the log idles between imports unless they may overlap. */
+  private static final long IMPORT_TARGET_MILLIS_MIN = 25;
 
   /** The limit changes by about one part in this many per round trip. */
   private static final int STEP_PARTS = 4;
@@ -56,10 +60,11 @@ final class LoadLimit {
    * @param cost of all its commands
    * @param load the highest among its tenants when it was sent
    */
-  void committed(long cost, long load, long millis) {
+  void committed(int commands, long cost, long load, long millis) {
     roundTripMillis = Math.min(roundTripMillis, millis);
+    long targetMin = cost / commands >= MIN / 2 ? IMPORT_TARGET_MILLIS_MIN : TARGET_MILLIS_MIN;
     // One entry is applied while the next is replicated. It may also wait for the previous put.
-    long targetMillis = Math.max(TARGET_MILLIS_MIN, (archived ? 4 : 2) * roundTripMillis);
+    long targetMillis = Math.max(targetMin, (archived ? 4 : 2) * roundTripMillis);
     // The load exceeds the limit if a single command does.
     long step = Math.min(cost, Math.max(limit, load)) / STEP_PARTS;
     if (millis <= targetMillis) {

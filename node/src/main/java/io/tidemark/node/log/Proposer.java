@@ -215,6 +215,8 @@ public final class Proposer {
       }
       queue.add(pending);
       pace.queued(queue.readyCount());
+      // A batch that is filled from a backlog would delay a quiet tenant by a whole entry.
+      overdue |= queue.holdsBack() && queue.isOnlyLoad(pending) && pace.mayPassBacklog();
       return !flushing && queue.readyCount() > 0 && (waiting == null || maySend());
     }
   }
@@ -413,7 +415,7 @@ public final class Proposer {
       if (shared && result instanceof Committed committed) {
         long cost = returned.stream().mapToLong(Pending::cost).sum();
         loadLimit.route(committed.position().term(), log.holdsReplies());
-        loadLimit.committed(cost, load, entryMillis);
+        loadLimit.committed(returned.size(), cost, load, entryMillis);
         limitLoad();
       }
       if (queue.holdsBack()) {

@@ -184,6 +184,12 @@ public final class TenantQueue<T extends TenantQueue.Item> {
     return laneOf(item).load;
   }
 
+  /** Returns whether the tenant of an unfinished item has no other. */
+  boolean isOnlyLoad(T item) {
+    Lane<T> lane = laneOf(item);
+    return lane.load == item.cost() && lane.heldBack.isEmpty();
+  }
+
   private Lane<T> laneOf(T item) {
     return Objects.requireNonNull(lanes.get(item.tenant()));
   }

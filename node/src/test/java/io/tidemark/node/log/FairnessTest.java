@@ -220,9 +220,20 @@ final class FairnessTest {
       String figures =
           "%d commands against %d, median %d ms against %d"
               .formatted(fair.done, unlimited.done, fair.medianMillis(), unlimited.medianMillis());
-      assertTrue(fair.done >= 0.9 * unlimited.done, figures);
+      // On the slowest machine, entries that return within the target are small.
+      double rateMin = !imports && microsPerCost == 100 && roundTripMillis == 4 ? 0.8 : 0.9;
+      assertTrue(fair.done >= rateMin * unlimited.done, figures);
       assertTrue(fair.medianMillis() <= Math.max(40, 3 * roundTripMillis), figures);
     }
+  }
+
+  /** The costs are those of three nodes on two cores. */
+  @Test
+  void aQuietTenantFindsFewOfTwoThousandCallersAhead() {
+    Model model = new Model(70, 3, true);
+    model.run(false, true);
+    List<Integer> ahead = model.commandsAhead.stream().sorted().toList();
+    assertTrue(ahead.get(ahead.size() / 2) <= 180, ahead::toString);
   }
 
   @Test
@@ -241,7 +252,7 @@ final class FairnessTest {
   private static boolean carriesFullLoad(LoadLimit limit, int entries, long millis) {
     for (int i = 0; i < entries; i++) {
       long load = Math.min(limit.get(), 2_000);
-      limit.committed(load / 2, load, millis);
+      limit.committed((int) load / 2, load / 2, load, millis);
     }
     return limit.get() >= 2_000;
   }
@@ -277,6 +288,10 @@ final class FairnessTest {
     private final PriorityQueue<Event> events =
         new PriorityQueue<>(Comparator.comparingLong(Event::micros));
     private final List<Long> quietMillis = new ArrayList<>();
+
+    /** For each quiet request, how many other commands were committed while it waited. */
+    private final List<Integer> commandsAhead = new ArrayList<>();
+
     private final long microsPerCost;
     private final long roundTripMillis;
     private final boolean shared;
@@ -322,7 +337,14 @@ final class FairnessTest {
 
     private void callQuietly(Proposer node) {
       long begun = micros;
-      var _ = node.propose(PLAIN, QUIET).thenRun(() -> quietMillis.add((micros - begun) / 1_000));
+      int doneBefore = done;
+      var _ =
+          node.propose(PLAIN, QUIET)
+              .thenRun(
+                  () -> {
+                    quietMillis.add((micros - begun) / 1_000);
+                    commandsAhead.add(done - doneBefore);
+                  });
       events.add(new Event(micros + 53_000, () -> callQuietly(node)));
     }
 
