@@ -62,10 +62,10 @@ public final class Forwarder {
   /**
    * By client address. A share is most of the whole, because the address may be a load balancer's.
    */
-  private final Budget arrivingBytes = new Budget(16 << 20, 12 << 20);
+  private final Shares arrivingBytes = new Shares(16 << 20, 12 << 20);
 
   /** By credential, so that one of a tenant's applications leaves some to the others. */
-  private final Budget longPolls = new Budget(Integer.MAX_VALUE, 1_024);
+  private final Shares longPolls = new Shares(Integer.MAX_VALUE, 1_024);
 
   private final FastThreadLocal<VoterConnections> connections =
       new FastThreadLocal<>() {
@@ -174,11 +174,11 @@ public final class Forwarder {
     return waiting;
   }
 
-  Budget arrivingBytes() {
+  Shares arrivingBytes() {
     return arrivingBytes;
   }
 
-  Budget longPolls() {
+  Shares longPolls() {
     return longPolls;
   }
 }

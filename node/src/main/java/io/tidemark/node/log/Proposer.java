@@ -18,6 +18,7 @@ import io.tidemark.node.config.Limit;
 import io.tidemark.node.config.NodeLimits;
 import io.tidemark.node.log.Submission.Committed;
 import io.tidemark.node.service.request.RequestContext;
+import io.tidemark.node.service.request.Shares;
 import io.tidemark.node.support.Ticker;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -56,9 +57,6 @@ public final class Proposer {
 
   /** The limit on entries in flight while the log holds their replies. */
   private static final int HELD_ENTRIES_MAX = 64;
-
-  /** One of several tenants may queue up to this many times the places that remain free. */
-  private static final long QUEUED_PER_FREE = 8;
 
   private final LogWriter log;
   private final NodeName self;
@@ -227,7 +225,7 @@ public final class Proposer {
       return queue.sizeOf(null) < max;
     }
     int free = max - queue.size();
-    return shared ? queue.sizeOf(tenant) < QUEUED_PER_FREE * free : free > 0;
+    return shared ? Shares.allows(queue.sizeOf(tenant), free) : free > 0;
   }
 
   /** Waits until nothing is queued or in flight, or the time is up. */

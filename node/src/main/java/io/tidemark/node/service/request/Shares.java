@@ -13,11 +13,23 @@ public final class Shares {
   private static final long HELD_PER_FREE_MAX = 8;
 
   private final int capacity;
+  private final int shareMax;
   private final Map<Object, Integer> held = new HashMap<>();
   private int used;
 
   public Shares(int capacity) {
+    this(capacity, capacity);
+  }
+
+  /** Creates a capacity of which a holder never gets more than {@code shareMax}. */
+  public Shares(int capacity, int shareMax) {
     this.capacity = capacity;
+    this.shareMax = shareMax;
+  }
+
+  /** Returns whether a holder may get more. This is the node's only rule for a share. */
+  public static boolean allows(long held, long free) {
+    return held < HELD_PER_FREE_MAX * free;
   }
 
   /** Takes an amount if both the capacity and the holder's share allow it. */
@@ -27,7 +39,7 @@ public final class Shares {
     }
     int free = capacity - used;
     int own = held.getOrDefault(holder, 0);
-    if (amount > free || own >= HELD_PER_FREE_MAX * free) {
+    if (amount > Math.min(free, shareMax - own) || !allows(own, free)) {
       return false;
     }
     held.put(holder, own + amount);

@@ -2,6 +2,7 @@ package io.tidemark.node.service.request;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import org.junit.jupiter.api.Test;
 
@@ -31,5 +32,16 @@ final class SharesTest {
     shares.release("a", 45);
     assertEquals(0, takeAll("a"));
     assertEquals(40, takeAll("b"));
+  }
+
+  @Test
+  void aFixedShareLimitsAHolderFurther() {
+    Shares small = new Shares(4, 3);
+    assertTrue(small.tryAcquire("a", 3));
+    assertFalse(small.tryAcquire("a", 1));
+    assertFalse(small.tryAcquire("b", 2));
+    assertTrue(small.tryAcquire("b", 1));
+    small.release("a", 3);
+    assertTrue(small.tryAcquire("b", 2));
   }
 }
