@@ -115,6 +115,8 @@ public final class AccessBootstrap {
       done.complete(null);
     } else if (root != null) {
       install(root);
+    } else {
+      retry(); // A root key can still arrive before the start is refused.
     }
   }
 

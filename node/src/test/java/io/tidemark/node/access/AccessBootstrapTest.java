@@ -160,6 +160,17 @@ final class AccessBootstrapTest {
   }
 
   @Test
+  void aNodeServesIfTheRootKeyArrivesJustBeforeItWouldStop() throws Exception {
+    FakeLog log = new FakeLog(new TestingTicker(), "n1");
+    Founder late = node(log.sharing(), "n2", null, FILE);
+    CompletableFuture<Void> opened = late.bootstrap().start();
+
+    formAndTurnAccessOff(log);
+    late.bootstrap().requireEffectiveFile();
+    assertTrue(opened.isDone());
+  }
+
+  @Test
   void aRestartedFounderLeavesAccessOff() {
     FakeLog log = new FakeLog(new TestingTicker(), "n1");
     formAndTurnAccessOff(log);
