@@ -49,7 +49,8 @@ services:
       # use it. For volumes of a cluster that never had a root key: ROOT_KEY_FILE=/none docker compose ...
       - TIDEMARK_ROOT_KEY_FILE=${ROOT_KEY_FILE:-/run/tidemark/root.key}
       - TIDEMARK_API_KEY_FILE=/run/tidemark/root.key
-      # Docker's virtual machine pauses while a laptop sleeps, which looks like a jump of the clock. Remove this line on servers.
+      # Docker's virtual machine pauses while a laptop sleeps, which looks like a jump of the clock.
+      # On servers, remove this line, and then run "tidemark cluster time set --step-limit default".
       - TIDEMARK_STEP_LIMIT=60d
       # More options for the server's JVM: TIDEMARK_JAVA_OPTS='-Xmx300m' docker compose ...
       - TIDEMARK_JAVA_OPTS
