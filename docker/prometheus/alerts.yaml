@@ -483,7 +483,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "tenant {{ $labels.tenant }} has used {{ $value | humanizePercentage }} of its quota {{ $labels.quota }}"
-          action: "If it needs more, set all of its limits again with tidemark tenant put."
+          action: "If it needs more, raise the quota with tidemark tenant put."
 
   # The objective is that 99.99 % of the requests succeed in 30 days; see docs/operations/monitoring.md, Availability.
   - name: tidemark-availability

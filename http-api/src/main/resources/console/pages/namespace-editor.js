@@ -252,7 +252,8 @@ class Editor {
       if (saved) {
         const continues = this.#asksAboutPreviousSystem() && this.values.previous_system;
         navigate(href(continues ? path`/documents/${saved.name}/continue` : path`/namespaces/${saved.name}`));
-        toast(`Saved namespace ${saved.name}.`);
+        const kept = saved.kept ? ` It keeps these fields of the deleted one: ${saved.kept.join(', ')}.` : '';
+        toast(`Saved namespace ${saved.name}.${kept}`);
       }
     } catch (thrown) {
       this.#saveError = this.#explained(ApiError.of(thrown));

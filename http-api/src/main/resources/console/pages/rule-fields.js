@@ -233,16 +233,18 @@ export function ruleOf(values, stored) {
   const given = applicableFields(values).map(({ name }) => [name, values[name] || null]);
   const { preset, epoch, labels, ...rule } = Object.fromEntries(given);
   const others = Object.fromEntries(OTHER_SETTINGS.map((name) => [name, stored?.[name]]));
-  return {
+  const fields = {
     ...others,
     ...rule,
-    allowed_series: rule.allowed_series?.split(/[\s,;]+/).filter(Boolean),
+    allowed_series: rule.allowed_series?.split(/[\s,;]+/).filter(Boolean) ?? null,
     // Other text is sent as it is, for the node to refuse.
     max_length: /^\d+$/.test(rule.max_length) ? Number(rule.max_length) : rule.max_length,
     prefix: values.kind === 'typeid' ? (rule.prefix ?? '') : null,
     layout: stored?.layout ?? (preset || epoch ? { preset, epoch } : null),
     labels: parseLabels(labels ?? ''),
   };
+  // In a new rule, null would clear the start and the limits of a deleted namespace of that name.
+  return stored ? fields : Object.fromEntries(Object.entries(fields).filter(([, value]) => value !== null));
 }
 
 /**

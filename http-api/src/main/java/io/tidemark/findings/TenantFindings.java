@@ -52,7 +52,7 @@ final class TenantFindings {
         "Tenant %s has used %d of its quota of %d (%s)"
             .formatted(use.tenant(), use.used(), use.max(), use.quota().word()),
         found.needingQuorum(
-            "If it needs more, set all of its limits again with 'tidemark tenant put'. To see them",
+            "If it needs more, raise the quota with 'tidemark tenant put'. To see its quotas",
             "tidemark tenant get " + use.tenant()));
   }
 }

@@ -36,8 +36,8 @@ interface Counters {
   Result<DeletedCounter> getDeleted(Client client, NamespaceName name);
 
   /**
-   * Creates a sequence with the rule {@link PlainRule#startingAt}. Fails with {@code
-   * PRECONDITION_FAILED} if the namespace exists.
+   * Creates a sequence with the rule {@link PlainRule#startingAt}, and the limits that a deleted
+   * one had. Fails with {@code PRECONDITION_FAILED} if the namespace exists.
    *
    * @return whether it is frozen from the start, as it is if it had issued before its deletion
    */

@@ -8,9 +8,12 @@ import io.tidemark.http.api.namespace.CounterStatus;
 import io.tidemark.http.api.namespace.DeletedCounter;
 import io.tidemark.node.NodeServices;
 import io.tidemark.node.namespace.NamespaceService.Consistency;
+import io.tidemark.node.namespace.NamespaceService.Options;
+import io.tidemark.node.namespace.Safeguard;
 import io.tidemark.node.namespace.mark.MarkService;
 import io.tidemark.node.service.request.Result;
 import io.tidemark.redis.Counters.Client;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
 
@@ -31,11 +34,12 @@ record MemberCounters(NodeServices node) implements Counters {
   @Override
   public Result<Boolean> create(Client client, RedisKey key, long start) {
     NamespaceRule rule = PlainRule.startingAt(start, key.description());
+    var options = new Options(false, false, EnumSet.complementOf(EnumSet.of(Safeguard.START)));
     return Result.attempt(
         () ->
             node.serving()
                 .namespaces()
-                .put(client.context(), key.name(), rule, new Precondition.Absent(), false)
+                .put(client.context(), key.name(), rule, new Precondition.Absent(), false, options)
                 .namespace()
                 .isFrozen());
   }

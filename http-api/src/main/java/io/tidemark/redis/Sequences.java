@@ -26,6 +26,7 @@ import io.tidemark.node.service.request.RunningRequest;
 import io.tidemark.redis.Counters.Client;
 import io.tidemark.redis.Counters.Login;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -199,7 +200,7 @@ final class Sequences {
                 requestId,
                 Set.of(Permission.ISSUE),
                 name,
-                client -> begin(client, key, create)),
+                client -> Result.attempt(() -> begin(client, key, create).orThrow())),
         Result::failure);
   }
 
@@ -216,17 +217,38 @@ final class Sequences {
         name,
         Consistency.LINEARIZABLE,
         ifPresent,
-        () ->
-            switch (createOrRevive(client, key, create, raise)) {
-              case Result.Success<Boolean>(Boolean frozen) ->
-                  readBack.apply(
-                      counter ->
-                          needsRaise(counter, create)
-                              ? raise.from(counter)
-                              : setResult(frozen, counter, create));
-              case Result.Failure<Boolean>(Problem problem) ->
-                  isConcurrentCreate(problem) ? readBack.apply(ifPresent) : Result.failure(problem);
-            });
+        () -> {
+          OptionalLong seed =
+              create.ifAbsent() ? seedAbove(client, name, create.last()) : OptionalLong.empty();
+          Result<Boolean> created =
+              seed.isPresent()
+                  ? createNamespace(client, key, seed.getAsLong(), false)
+                  : createOrRevive(client, key, create, raise);
+          return switch (created) {
+            case Result.Success<Boolean> _ when seed.isPresent() -> readBack.apply(ifPresent);
+            case Result.Success<Boolean>(Boolean frozen) ->
+                readBack.apply(
+                    counter ->
+                        needsRaise(counter, create)
+                            ? raise.from(counter)
+                            : setResult(frozen, counter, create));
+            case Result.Failure<Boolean>(Problem problem) ->
+                isConcurrentCreate(problem) ? readBack.apply(ifPresent) : Result.failure(problem);
+          };
+        });
+  }
+
+  /**
+   * Returns the start of a deleted key that was seeded above a value. {@code NX} revives such a key
+   * as it was, and then finds that it exists.
+   */
+  private static OptionalLong seedAbove(Client client, NamespaceName name, long last) {
+    Result<DeletedCounter> deleted = client.login().counters().getDeleted(client, name);
+    if (failedWith(deleted, Problem.Code.NAMESPACE_NOT_FOUND)) {
+      return OptionalLong.empty();
+    }
+    long start = deleted.orThrow().start();
+    return start > last + 1 ? OptionalLong.of(start) : OptionalLong.empty();
   }
 
   /** Returns whether a revived key is below the value, or another {@code SET} raised it there. */

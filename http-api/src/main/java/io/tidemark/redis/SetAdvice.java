@@ -44,8 +44,8 @@ final class SetAdvice {
   /** Explains how to recreate a deleted key so that it issues nothing below {@code start}. */
   static String recreate(NamespaceKey key, long start) {
     String advice =
-        "use another key, or create it with its old mode and start (%s)"
-            .formatted(command("put", key, "kind=sequence mode=OLD_MODE start=OLD_START"));
+        "use another key, or create it with its old mode (%s)"
+            .formatted(command("put", key, "kind=sequence mode=OLD_MODE"));
     return start == SequenceRule.DEFAULT.start()
         ? advice
         : "%s and then run: %s".formatted(advice, raise(key, start));

@@ -103,7 +103,8 @@ final class IrreversibleChangesTest extends RegisterServer {
     JsonNode limits =
         ok(server.put(path, json("{'limits':{'namespaces':5}}"), asRoot)).path("limits");
 
-    assertEquals(limits, ok(server.put(path, "{}", asRoot)).path("previous_limits"));
+    assertEquals(
+        limits, ok(server.put(path, json("{'limits':null}"), asRoot)).path("previous_limits"));
     assertTriedAndMade("DELETE", path, "", path);
   }
 }

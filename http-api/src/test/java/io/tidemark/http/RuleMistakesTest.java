@@ -130,10 +130,12 @@ final class RuleMistakesTest extends RegisterServer {
   }
 
   @Test
-  void omittedWorkersGetAWarning() throws Exception {
+  void clearedWorkersGetAWarning() throws Exception {
     createNamespace("s", json("{'kind':'snowflake','workers':'512-1023'}"));
 
-    assertWarns("512-1023", ok(server.put("/v1/namespaces/s", json("{'kind':'snowflake'}"))));
+    assertWarns(
+        "512-1023",
+        ok(server.put("/v1/namespaces/s", json("{'kind':'snowflake','workers':null}"))));
   }
 
   @Test

@@ -140,7 +140,7 @@ final class TokensTest extends SharedServer {
     assertEquals(claims, ok(putWithClaims(claims)).path("claims").toString());
     Reply kept = putWithClaims("");
     assertEquals(claims, ok(kept).path("claims").toString());
-    assertTrue(kept.body().contains("claims were kept"), kept::body);
+    assertEquals("[\"claims\"]", kept.json().path("kept").toString());
     assertEquals(
         "{\"a\":[\"true\",\"1\"]}",
         ok(putWithClaims("{\"a\":[true,1]}")).path("claims").toString());

@@ -248,11 +248,34 @@ final class RedisKeyCommandsTest {
   }
 
   @Test
-  void theStartOfADeletedNamespaceThatWasNoCounterIsNoSeed() {
+  void theStartOfAnyUnusedSequenceIsASeed() {
     node.put(
         "k", NamespaceRule.of(SequenceRule.DEFAULT.withMode(SequenceMode.GAPLESS).withStart(9)));
     node.delete("k");
-    redis.expect("INCR k => :1");
+    redis.expect("INCR k => :9");
+  }
+
+  @Test
+  void nxNeverLowersTheSeedOfADeletedKey() {
+    redis.expect("SET k 48211 => +OK");
+    node.delete("k");
+    redis.expect("SETNX k 0 => :0\nGET k => '48211'");
+    node.delete("k");
+    redis.expect("SET k 7 NX EX 60 => nil\nGET k => '48211'");
+    node.delete("k");
+    redis.expect("SETNX k 50000 => :1\nINCR k => :50001");
+    node.delete("k");
+    redis.expect("SETNX k 0 => :0\nINCR k => :50002");
+  }
+
+  @Test
+  void aRevivedKeyKeepsItsMax() {
+    node.put(
+        "k",
+        NamespaceRule.of(
+            SequenceRule.plain(SequenceMode.MONOTONIC, 1, 1, 1, SequenceRule.DEFAULT.rangeSize())));
+    node.delete("k");
+    redis.expect("INCR k => :1\nINCR k => -ERR .*max.*");
   }
 
   @Test
@@ -305,7 +328,7 @@ final class RedisKeyCommandsTest {
     node.delete("k");
     redis.expect("SET k 99 => -ERR rule_frozen: .* raise k 100");
     // A raise to the old start would be refused.
-    redis.expect("INCR k => -ERR rule_frozen: .* start=OLD_START\\)");
+    redis.expect("INCR k => -ERR rule_frozen: .* mode=OLD_MODE\\)");
   }
 
   @Test

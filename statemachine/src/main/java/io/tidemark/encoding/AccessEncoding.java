@@ -37,6 +37,7 @@ import io.tidemark.core.access.ApiKeyRecord.Lifetime;
 import io.tidemark.core.access.ApiKeyRecord.Secrets;
 import io.tidemark.core.access.ApiKeyRecord.Terms;
 import io.tidemark.core.access.TenantLimits;
+import io.tidemark.core.access.TenantLimits.Kept;
 import io.tidemark.core.access.TenantRecord;
 import io.tidemark.core.access.TenantRecord.Predecessor;
 import io.tidemark.core.command.Command;
@@ -64,6 +65,12 @@ final class AccessEncoding {
                   f.number(TenantLimits::idsPerSecond),
                   f.number(TenantLimits::idsPerDay),
                   f.number(TenantLimits::namespaces)));
+
+  private static final Codec<Kept> KEPT_LIMITS =
+      array(
+          f ->
+              new Kept(
+                  f.flag(Kept::idsPerSecond), f.flag(Kept::idsPerDay), f.flag(Kept::namespaces)));
 
   private static final Codec<AccessRecord> ACCESS_RECORD =
       versioned(
@@ -185,7 +192,11 @@ final class AccessEncoding {
     union.add(
         "tenant",
         PutTenant.class,
-        f -> new PutTenant(f.field(TENANT, PutTenant::tenant), f.field(LIMITS, PutTenant::limits)));
+        f ->
+            new PutTenant(
+                f.field(TENANT, PutTenant::tenant),
+                f.field(LIMITS, PutTenant::limits),
+                f.optional(KEPT_LIMITS, PutTenant::kept, Kept.NONE)));
     union.add(
         "delete_tenant",
         DeleteTenant.class,

@@ -25,6 +25,7 @@ import io.tidemark.core.namespace.NamespaceCommand.DeleteNamespace;
 import io.tidemark.core.namespace.NamespaceCommand.PutNamespace;
 import io.tidemark.core.namespace.Precondition;
 import io.tidemark.core.namespace.Precondition.Absent;
+import io.tidemark.core.namespace.Precondition.AbsentSince;
 import io.tidemark.core.namespace.Precondition.AtGeneration;
 import io.tidemark.core.namespace.Precondition.None;
 import io.tidemark.core.namespace.Precondition.Present;
@@ -197,6 +198,8 @@ final class CommandEncoding {
     Union<Precondition> union = new Union<>("precondition");
     union.add("none", None.class, _ -> new None());
     union.add("absent", Absent.class, _ -> new Absent());
+    union.add(
+        "absent_since", AbsentSince.class, f -> new AbsentSince(f.number(AbsentSince::generation)));
     union.add("present", Present.class, _ -> new Present());
     union.add(
         "generation",

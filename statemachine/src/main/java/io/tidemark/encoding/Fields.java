@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * constructor call declares both the reader and the writer:
  *
  * <pre>{@code
- * f -> new PoolRecord(f.integer(PoolRecord::bits), f.integer(PoolRecord::used))
+ * f -> new Release(f.field(NAME, Release::lease), f.number(Release::token))
  * }</pre>
  *
  * <p>The order of the calls is the stored order. If the constructor's order differs, put the fields

@@ -43,7 +43,12 @@ final class LeaseEncoding {
       new TableEncoding<>(
           PoolRecord.TABLE,
           RowKeys.NAMESPACE,
-          versioned(f -> new PoolRecord(f.integer(PoolRecord::bits), f.integer(PoolRecord::used))));
+          versioned(
+              f ->
+                  new PoolRecord(
+                      f.integer(PoolRecord::bits),
+                      f.integer(PoolRecord::used),
+                      f.ifPresent(WORKER_RANGE, PoolRecord::workers))));
 
   static final TableEncoding<PoolNumberKey, PoolNumberRecord> NUMBERS =
       new TableEncoding<>(
@@ -100,6 +105,7 @@ final class LeaseEncoding {
             new NumberClaimed(
                 f.integer(NumberClaimed::number),
                 f.field(WINDOW, NumberClaimed::window),
-                f.number(NumberClaimed::token)));
+                f.number(NumberClaimed::token),
+                f.optional(Codec.FLAG, NumberClaimed::keptWorkers, false)));
   }
 }

@@ -93,7 +93,8 @@ final class TokenEncoding {
                 f.field(TOKEN_ISSUER_NAME, PutTokenIssuer::name),
                 f.field(TRUSTED, PutTokenIssuer::trusted),
                 f.list(TEXT, PutTokenIssuer::keys),
-                f.optional(Codec.FLAG, PutTokenIssuer::removesClaims, false)));
+                f.optional(Codec.FLAG, PutTokenIssuer::removesClaims, false),
+                f.optional(Codec.FLAG, PutTokenIssuer::keepsSubjects, false)));
     union.add(
         "delete_token_issuer",
         DeleteTokenIssuer.class,

@@ -103,7 +103,14 @@ final class AccessSamples {
       new TokenCommand.PutTokenIssuer(ISSUER, ISSUER_WITH_CLAIMS.trusted(), ISSUER_RECORD.keys());
 
   static final Command REMOVE_CLAIMS =
-      new TokenCommand.PutTokenIssuer(ISSUER, TRUSTED, ISSUER_RECORD.keys(), true);
+      new TokenCommand.PutTokenIssuer(ISSUER, TRUSTED, ISSUER_RECORD.keys(), true, false);
+
+  static final Command KEEP_SUBJECTS =
+      new TokenCommand.PutTokenIssuer(ISSUER, TRUSTED, ISSUER_RECORD.keys(), false, true);
+
+  static final Command KEEP_LIMITS =
+      new AccessCommand.PutTenant(
+          Samples.TENANT, LIMITS, new TenantLimits.Kept(true, false, false));
 
   private AccessSamples() {}
 

@@ -29,6 +29,7 @@ import io.tidemark.core.incarnation.IncarnationCommand;
 import io.tidemark.core.line.GapRecord;
 import io.tidemark.core.line.RangeKey;
 import io.tidemark.core.namespace.Closing;
+import io.tidemark.core.namespace.Kind;
 import io.tidemark.core.namespace.NamespaceCommand;
 import io.tidemark.core.namespace.NamespaceRule;
 import io.tidemark.core.namespace.Precondition;
@@ -343,6 +344,14 @@ final class GoldenFilesTest {
     }
     goldens.add(entry("entry-access-put-claims", 10, AccessSamples.PUT_CLAIMS));
     goldens.add(entry("entry-access-remove-claims", 10, AccessSamples.REMOVE_CLAIMS));
+    goldens.add(entry("entry-access-keep-subjects", 13, AccessSamples.KEEP_SUBJECTS));
+    goldens.add(entry("entry-access-keep-limits", 13, AccessSamples.KEEP_LIMITS));
+    goldens.add(
+        entry(
+            "entry-put-absent-since",
+            13,
+            TestCommands.putNamespace(
+                Samples.ORDERS, NamespaceRule.of(Kind.ULID), new Precondition.AbsentSince(7))));
     goldens.add(
         cbor(
             "record-token_issuers-with-claims",
@@ -637,6 +646,8 @@ final class GoldenFilesTest {
     addRow(goldens, LeaseEncoding.LEASES, LeaseSamples.KEY, LeaseSamples.LEASE);
     addRow(goldens, LeaseEncoding.ENDS, LeaseSamples.END, OneRow.KEY);
     addRow(goldens, LeaseEncoding.POOLS, LeaseSamples.KEY, LeaseSamples.POOL);
+    goldens.add(variant(LeaseEncoding.POOLS, "with-workers", LeaseSamples.POOL_OF_RANGE));
+    goldens.add(replies("reply-lease-kept-workers", List.of(LeaseSamples.KEPT_WORKERS)));
     addRow(goldens, LeaseEncoding.NUMBERS, LeaseSamples.NUMBER_KEY, LeaseSamples.NUMBER);
   }
 

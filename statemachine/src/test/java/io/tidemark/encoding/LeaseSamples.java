@@ -34,7 +34,7 @@ final class LeaseSamples {
   static final LeaseRecord LEASE =
       new LeaseRecord("Kasse 7 / für", 1_800_000_000_000_001L, 1_800_000_030_000L);
   static final LeaseEnd END = new LeaseEnd(1_800_000_030_000L, KEY);
-  static final PoolRecord POOL = new PoolRecord(10, 17);
+  static final PoolRecord POOL = new PoolRecord(10, 17, null);
   static final PoolNumberKey NUMBER_KEY = new PoolNumberKey(KEY, 1_023);
   static final PoolNumberRecord NUMBER =
       new PoolNumberRecord("pod-7", Samples.DAY, 1_800_000_000_000_002L);
@@ -42,6 +42,10 @@ final class LeaseSamples {
   static final WorkerRange WORKERS = new WorkerRange(512, 1_023);
   static final WorkerRecord WORKER_OF_RANGE =
       new WorkerRecord(new IncarnationNumber(77), new NodeName("n3"), Samples.DAY, 5, WORKERS);
+
+  static final PoolRecord POOL_OF_RANGE = new PoolRecord(10, 17, WORKERS);
+  static final Outcome KEPT_WORKERS =
+      new LeaseOutcome.NumberClaimed(1_023, Samples.DAY, 1_800_000_000_000_002L, true);
 
   private LeaseSamples() {}
 
@@ -72,6 +76,6 @@ final class LeaseSamples {
     return List.of(
         new LeaseOutcome.Leased(LEASE, true, 30_000),
         new LeaseOutcome.Released(true),
-        new LeaseOutcome.NumberClaimed(1_023, Samples.DAY, 1_800_000_000_000_002L));
+        new LeaseOutcome.NumberClaimed(1_023, Samples.DAY, 1_800_000_000_000_002L, false));
   }
 }

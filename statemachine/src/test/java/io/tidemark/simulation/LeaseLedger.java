@@ -41,7 +41,7 @@ final class LeaseLedger {
                   lease.token() == r.token()
                       ? new LeaseRecord(lease.holder(), lease.token(), 0)
                       : lease);
-      case LeaseOutcome.NumberClaimed(int number, TimeWindow window, long token)
+      case LeaseOutcome.NumberClaimed(int number, TimeWindow window, long token, _)
           when envelope.command() instanceof LeaseCommand.ClaimNumber claim -> {
         Stamping now = new Stamping(claim.holder(), window);
         Stamping before = numbers.put(new WorkerNumber(claim.pool(), number), now);

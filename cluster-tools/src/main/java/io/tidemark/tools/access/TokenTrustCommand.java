@@ -93,9 +93,13 @@ final class TokenTrustCommand implements Callable<Integer> {
       split = ",",
       paramLabel = "TEXT",
       description =
-          "Accept only these subjects (sub). A trailing * matches any suffix. Always set"
-              + " this or --claim if anyone can get a token from the issuer.")
+          "Accept only these subjects (sub). A trailing * matches any suffix. Always set this or"
+              + " --claim if anyone can get a token from the issuer. Without this option, an"
+              + " existing entry keeps its subjects.")
   private List<String> subjects = List.of();
+
+  @Option(names = "--any-subject", description = "Remove the subjects of an existing entry.")
+  private boolean anySubject;
 
   @Option(
       names = "--claim",
@@ -141,13 +145,23 @@ final class TokenTrustCommand implements Callable<Integer> {
             issuer,
             audience,
             GrantOptions.stripped(algorithms),
-            GrantOptions.stripped(subjects),
+            subjectsField(),
             claimsField(),
             GrantOptions.grants(roles, namespaces),
             keys.uri,
             jwks);
     return Fields.print(
         spec, client, client.call(ApiCall.mutation("PUT", TokenIssuerPath.of(name), body)));
+  }
+
+  private @Nullable List<String> subjectsField() {
+    if (subjects.isEmpty()) {
+      return anySubject ? List.of() : null;
+    }
+    if (anySubject) {
+      throw new ParameterException(spec.commandLine(), "give --subject or --any-subject, not both");
+    }
+    return GrantOptions.stripped(subjects);
   }
 
   private @Nullable Map<String, Object> claimsField() {

@@ -3,6 +3,7 @@ package io.tidemark.tools.client;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.tidemark.http.json.ApiJson;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
@@ -78,6 +79,11 @@ public record ApiCall(
     } catch (JsonProcessingException e) {
       throw new IllegalStateException("can't write a " + body.getClass().getName(), e);
     }
+  }
+
+  /** Like {@link #json}, for a caller that adds an explicit null. */
+  public static ObjectNode fields(Record body) {
+    return REQUESTS.valueToTree(body);
   }
 
   /** Returns a copy with an additional header. */

@@ -1,5 +1,6 @@
 package io.tidemark.tools.lease;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.tidemark.http.api.lease.WorkerRequest;
 import io.tidemark.tools.client.ApiCall;
 import io.tidemark.tools.client.ClientOptions;
@@ -50,7 +51,9 @@ final class LeaseWorkerCommand implements Callable<Integer> {
   @Option(
       names = "--workers",
       paramLabel = "FIRST-LAST",
-      description = "The numbers to choose from, such as 512-1023 (default: all).")
+      description =
+          "The numbers to choose from, such as 512-1023, or all. The pool keeps them for later"
+              + " commands.")
   private @Nullable String workers;
 
   @Override
@@ -58,7 +61,11 @@ final class LeaseWorkerCommand implements Callable<Integer> {
     String path =
         "/v1/worker-pools/%s/leases/%s"
             .formatted(UrlEncoding.pathSegment(name), UrlEncoding.pathSegment(holder));
-    ApiCall call = ApiCall.idempotent("PUT", path, new WorkerRequest(bits, ttl, workers));
+    ObjectNode body = ApiCall.fields(new WorkerRequest(bits, ttl, workers));
+    if ("all".equals(workers)) {
+      body.putNull("workers");
+    }
+    ApiCall call = new ApiCall("PUT", path, body.toString(), "application/json", true);
     return Fields.print(spec, client, client.call(call));
   }
 }

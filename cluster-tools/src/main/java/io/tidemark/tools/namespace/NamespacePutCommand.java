@@ -19,7 +19,7 @@ import picocli.CommandLine.Spec;
 /** Creates a namespace or changes its rule. */
 @Command(
     name = "put",
-    description = "Create a namespace, or replace its whole rule with the given fields.",
+    description = "Create a namespace, or replace its rule with the given fields.",
     footer = {
       "",
       "Fields (defaults in parentheses):",
@@ -28,7 +28,7 @@ import picocli.CommandLine.Spec;
       "  description     Free text, up to 256 characters",
       "  labels          A JSON object with up to 32 string values",
       "  retention       How long documents are kept, such as 10y (for ever)",
-      "  closed_through  The last day of the closed books (unchanged if omitted)",
+      "  closed_through  The last day of the closed books",
       "  rendering       For uuid7 and uuid4: canonical (default), no_dashes,",
       "                  upper_case, base58 or urn",
       "  prefix          Required for typeid: up to 63 characters of a-z and _",
@@ -54,8 +54,9 @@ import picocli.CommandLine.Spec;
       "  series_counter  For a template with {series}: separate (default) gives each",
       "                  series its own counter, shared gives them one together",
       "",
-      "Omitted fields take their defaults; use 'tidemark namespace set' to change"
-          + " single fields.",
+      "If omitted, start, max, max_length, allowed_series, chronological, workers and",
+      "closed_through stay, also after a deletion. FIELD:=null clears all but the last.",
+      "Other fields take their defaults; 'tidemark namespace set' changes single ones.",
       "Once IDs may have been issued, the fields that determine their text are immutable,",
       "except that a template may change if it can't repeat an old ID, as by widening.",
       "",

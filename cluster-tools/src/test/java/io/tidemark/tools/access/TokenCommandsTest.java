@@ -1,6 +1,7 @@
 package io.tidemark.tools.access;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.tidemark.server.FakeNode;
@@ -78,6 +79,17 @@ final class TokenCommandsTest {
       assertEquals(2, trust(node, "--claim a=b --no-claims"));
       String table = CommandRun.run("token", "issuers", "--endpoints", node.url()).out();
       assertTrue(table.contains("azp=shop groups=cn=a,dc=b|ids"), table);
+    }
+  }
+
+  @Test
+  void subjectsAreRemovedOnlyOnRequest() {
+    try (FakeNode node = FakeNode.answering(200, "{}")) {
+      assertEquals(0, trust(node, "--no-claims"));
+      assertFalse(node.calls().getLast().contains("subjects"), node.calls()::toString);
+      assertEquals(0, trust(node, "--any-subject"));
+      assertTrue(node.calls().getLast().contains("\"subjects\":[]"), node.calls()::toString);
+      assertEquals(2, trust(node, "--subject a --any-subject"));
     }
   }
 

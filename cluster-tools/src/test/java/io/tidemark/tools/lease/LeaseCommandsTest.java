@@ -15,6 +15,14 @@ final class LeaseCommandsTest {
   }
 
   @Test
+  void allWorkersClearsThePoolsRange() {
+    try (FakeNode node = FakeNode.answering(200, "{\"worker\":0}")) {
+      run("lease", "worker", "p", "--holder=a", "--workers=all", "--endpoints", node.url());
+      assertTrue(node.calls().getLast().contains("\"workers\":null"), node.calls()::toString);
+    }
+  }
+
+  @Test
   void eachCommandSendsItsRequest() {
     try (FakeNode node = FakeNode.answering(200, "{\"holder\":\"h\",\"token\":\"42\"}")) {
       String url = node.url();

@@ -55,6 +55,23 @@ final class TenantCommandsTest {
   }
 
   @Test
+  void putSendsNullOnlyForALimitThatItRemoves() {
+    try (FakeNode node = FakeNode.answering(200, "{\"kept\":[\"namespaces\"]}")) {
+      CommandRun run =
+          CommandRun.run(
+              "tenant", "put", "acme", "--ids-per-day=unlimited", "--endpoints", node.url());
+      assertTrue(
+          node.calls().getLast().endsWith("{\"limits\":{\"ids_per_day\":null}}"),
+          node.calls()::toString);
+      assertTrue(run.out().matches("(?s).*kept\\W+namespaces.*"), run::out);
+      assertEquals(
+          2,
+          CommandRun.run("tenant", "put", "acme", "--namespaces=many", "--endpoints", node.url())
+              .exit());
+    }
+  }
+
+  @Test
   void suspendAndResumePrintTheState() {
     try (FakeNode node = FakeNode.answering(200, tenant("active")).first(tenant("suspended"))) {
       assertTrue(run(node, "suspend acme -o plain").out().contains("state\tsuspended"));

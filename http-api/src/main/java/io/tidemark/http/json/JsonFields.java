@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The fields of a request body, which a handler consumes one by one. Errors are collected, so that
  * the client sees all of them at once. Fields that are never consumed are rejected as unknown. A
- * {@code null} field is treated as omitted.
+ * {@code null} field is consumed like an omitted one.
  */
 public final class JsonFields implements FieldErrors {
 
@@ -344,6 +344,16 @@ public final class JsonFields implements FieldErrors {
   public boolean has(String name) {
     JsonValue value = unconsumed.get(name);
     return value != null && !(value instanceof Null);
+  }
+
+  /** Returns whether a field is present and {@code null}, without consuming it. */
+  public boolean isNull(String name) {
+    return unconsumed.get(name) instanceof Null;
+  }
+
+  /** Returns whether an unconsumed field is absent, and not even {@code null}. */
+  public boolean omits(String name) {
+    return !unconsumed.containsKey(name);
   }
 
   /**

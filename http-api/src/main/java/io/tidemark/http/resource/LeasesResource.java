@@ -16,6 +16,7 @@ import io.swagger.v3.oas.annotations.parameters.RequestBody;
 import io.swagger.v3.oas.annotations.tags.Tag;
 import io.tidemark.access.Permission;
 import io.tidemark.core.value.NamespaceName;
+import io.tidemark.core.value.WorkerRange;
 import io.tidemark.http.annotation.Cost;
 import io.tidemark.http.annotation.Errors;
 import io.tidemark.http.annotation.RequiresPermission;
@@ -132,6 +133,7 @@ final class LeasesResource {
         path.substring(path.indexOf(OF_POOL, POOLS.length() + 1) + OF_POOL.length());
     // Bound here, so that an invalid holder is reported together with the errors of the body.
     JsonFields fields = Requests.fields(body);
+    boolean allowsAll = fields.isNull("workers");
     WorkerRequest request = RecordBinder.bind(fields, WorkerRequest.class);
     LeaseChecks.checkHolder(fields, exactHolder);
     Requests.check(fields);
@@ -144,7 +146,7 @@ final class LeasesResource {
                 exactHolder,
                 request.width(),
                 request.timeToLive(),
-                request.range()));
+                allowsAll ? WorkerRange.orAll(null, request.width()) : request.range()));
   }
 
   private static long watchedToken(@Nullable String token) {

@@ -3,6 +3,7 @@ package io.tidemark.node.access;
 import io.tidemark.core.access.ClusterRoles;
 import io.tidemark.core.access.Restrictions;
 import io.tidemark.core.access.Restrictions.Handout;
+import io.tidemark.core.access.SharedAudiences;
 import io.tidemark.core.access.TenantRecord;
 import io.tidemark.core.access.TokenCommand;
 import io.tidemark.core.access.TokenIssuer;
@@ -25,6 +26,7 @@ import io.tidemark.node.service.request.ProblemException;
 import io.tidemark.node.service.request.RequestContext;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Function;
 
 /** Manages the external issuers whose tokens are accepted in addition to the cluster's own. */
@@ -58,15 +60,14 @@ public final class TokenIssuerService {
    * Trusts a token issuer, replacing any entry with the same name.
    *
    * @param given a JWK set; empty to fetch the keys from the issuer
-   * @param keepsClaims whether the request omitted the claims, so that stored ones stay
    */
   public Changed<Entry> put(
       RequestContext context,
       TokenIssuerName name,
-      TokenIssuer trusted,
+      TokenIssuer requested,
       String given,
-      boolean keepsClaims) {
-    if (!trusted.claims().isEmpty()) {
+      Omitted omitted) {
+    if (!requested.claims().isEmpty()) {
       state.requireFeatureLevel(
           FeatureLevel.TOKEN_CLAIMS,
           current ->
@@ -76,7 +77,12 @@ public final class TokenIssuerService {
     new HandoutCheck(state, context.caller())
         .requireWithinOwn(Restrictions.NONE, Handout.TOKEN_ISSUER);
     int level = tokens.featureLevel();
-    GrantCheck.requireAllowed(context.tenant(), trusted.grants(), level);
+    GrantCheck.requireAllowed(context.tenant(), requested.grants(), level);
+    TokenIssuer trusted = merged(name, requested, omitted);
+    Rejected shared = SharedAudiences.refusal(trusted);
+    if (shared != null) {
+      throw ProblemException.of(shared);
+    }
     if (level < FeatureLevel.TOKEN_ISSUER_OVERLAP_CHECK) {
       requireNoOverlap(name, context.tenant(), trusted);
     }
@@ -97,30 +103,48 @@ public final class TokenIssuerService {
     if (selection.keys().isEmpty()) {
       throw missing(String.join("; ", selection.warnings()));
     }
-    List<String> formerSubjects =
-        state
-            .ungated()
-            .findLocal(TokenIssuerRecord.TABLE, name)
-            .map(former -> former.trusted().subjects())
-            .orElse(List.of());
     boolean removesClaims =
-        !keepsClaims && trusted.claims().isEmpty() && level >= FeatureLevel.TOKEN_CLAIMS;
+        !omitted.claims() && trusted.claims().isEmpty() && level >= FeatureLevel.TOKEN_CLAIMS;
+    // The core also sees a change that was made since the subjects were read.
+    boolean keepsSubjects = omitted.subjects() && level >= FeatureLevel.KEPT_FIELDS;
     var committed =
         commands.untilDecided(
             context,
-            new TokenCommand.PutTokenIssuer(name, trusted, selection.keys(), removesClaims),
+            new TokenCommand.PutTokenIssuer(
+                name,
+                trusted.withClaims(requested.claims()),
+                selection.keys(),
+                removesClaims,
+                keepsSubjects),
             TokenOutcome.TokenIssuerStored.class);
     TokenIssuerRecord stored = committed.outcome().tokenIssuer();
     List<String> warnings = new ArrayList<>(selection.warnings());
-    if (!stored.trusted().claims().equals(trusted.claims())) {
-      warnings.add("its claims were kept; to remove them, send empty claims (--no-claims)");
-    }
-    if (trusted.subjects().isEmpty() && !formerSubjects.isEmpty()) {
+    if (stored.trusted().isUnrestricted()) {
       warnings.add(
-          "it now admits every subject; before, it admitted only "
-              + String.join(", ", formerSubjects));
+          "it admits every subject; if others can get a token for the audience, trust it again with"
+              + " subjects or claims");
     }
-    return new Changed<>(new Entry(stored, warnings), inForce.apply(committed.position()));
+    List<String> kept = new ArrayList<>();
+    if (!stored.trusted().subjects().equals(requested.subjects())) {
+      kept.add("subjects");
+    }
+    if (!stored.trusted().claims().equals(requested.claims())) {
+      kept.add("claims");
+    }
+    return new Changed<>(new Entry(stored, warnings, kept), inForce.apply(committed.position()));
+  }
+
+  /** Returns the requested entry with the stored values of what it omits. */
+  private TokenIssuer merged(TokenIssuerName name, TokenIssuer requested, Omitted omitted) {
+    TokenIssuer stored =
+        state
+            .ungated()
+            .read(view -> Optional.ofNullable(view.table(TokenIssuerRecord.TABLE).get(name)))
+            .map(TokenIssuerRecord::trusted)
+            .orElse(requested);
+    return requested
+        .withSubjects((omitted.subjects() ? stored : requested).subjects())
+        .withClaims((omitted.claims() ? stored : requested).claims());
   }
 
   /** Stops trusting a token issuer. */
@@ -139,7 +163,7 @@ public final class TokenIssuerService {
     state.catchUp();
     List<TokenIssuerRecord> all = tokens.tokenIssuers();
     return all.stream()
-        .map(tokenIssuer -> new Entry(tokenIssuer, warnings(tokenIssuer, all)))
+        .map(tokenIssuer -> new Entry(tokenIssuer, warnings(tokenIssuer, all), List.of()))
         .toList();
   }
 
@@ -149,6 +173,10 @@ public final class TokenIssuerService {
             ClusterRoles.warnings(tokenIssuer.tenant(), tokenIssuer.trusted().grants()));
     if (state.readLocal(view -> TenantRecord.of(view, tokenIssuer.tenant()) == null)) {
       warnings.add("its tenant was deleted, so its tokens are refused; remove it");
+    }
+    Rejected shared = SharedAudiences.refusal(tokenIssuer.trusted());
+    if (shared != null) {
+      warnings.add(shared.detail());
     }
     for (String other :
         TokenIssuerOverlaps.of(
@@ -182,6 +210,12 @@ public final class TokenIssuerService {
    * A trusted issuer.
    *
    * @param warnings what an operator should correct about it; usually none
+   * @param kept the fields that a change omitted, and whose stored values stayed
    */
-  public record Entry(TokenIssuerRecord tokenIssuer, List<String> warnings) {}
+  public record Entry(TokenIssuerRecord tokenIssuer, List<String> warnings, List<String> kept) {}
+
+  /** The restrictions that a request left out, so that the stored ones stay. */
+  public record Omitted(boolean subjects, boolean claims) {
+    public static final Omitted NONE = new Omitted(false, false);
+  }
 }

@@ -1,21 +1,23 @@
 package io.tidemark.node.namespace;
 
 import io.tidemark.core.namespace.NamespaceRecord;
+import io.tidemark.core.namespace.NamespaceRules;
 import io.tidemark.core.namespace.Precondition;
+import io.tidemark.core.value.FeatureLevel;
+import io.tidemark.core.value.NamespaceKey;
 import io.tidemark.core.value.NamespaceName;
-import io.tidemark.core.value.TenantId;
-import io.tidemark.node.issue.StoredNamespaces;
 import io.tidemark.node.log.ClusterState;
 import io.tidemark.node.namespace.NamespaceService.Change;
 import io.tidemark.node.service.request.Problem;
 import io.tidemark.node.service.request.ProblemException;
 import io.tidemark.node.service.request.RequestContext;
-import java.util.function.Function;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Makes an unconditional change, or one that only requires the namespace to exist, conditional on
- * the currently stored generation. If it is proposed again after a lost response, it then can't
- * undo a change that another operator made in between.
+ * Makes a change conditional on the stored generation, so that it replaces exactly what was read.
+ * If it is proposed again after a lost response, it then can't undo a change that another operator
+ * made in between.
  */
 final class ConditionalChanges {
 
@@ -28,23 +30,27 @@ final class ConditionalChanges {
     this.state = state;
   }
 
-  /**
-   * Applies a change under a precondition.
-   *
-   * @param change proposes the change with the precondition passed to it
-   */
-  Change apply(
-      RequestContext context,
-      NamespaceName name,
-      Precondition requested,
-      Function<Precondition, Change> change) {
-    if (!(requested instanceof Precondition.None || requested instanceof Precondition.Present)) {
-      return change.apply(requested);
-    }
+  /** Proposes a change. Called again after a concurrent one. */
+  @FunctionalInterface
+  interface Attempt {
+    /**
+     * @param stored the namespace or its tombstone; null for a name that was never used
+     */
+    Change run(@Nullable NamespaceRecord stored, Precondition guard);
+  }
+
+  /** Applies a change under a precondition. */
+  Change apply(RequestContext context, NamespaceName name, Precondition requested, Attempt change) {
+    NamespaceKey key = new NamespaceKey(context.tenant(), name);
     for (int attempt = 1; ; attempt++) {
-      Precondition tied = asStored(context.tenant(), name, requested);
+      NamespaceRecord stored =
+          state
+              .read(view -> Optional.ofNullable(view.table(NamespaceRecord.TABLE).get(key)))
+              .orElse(null);
+      Precondition tied =
+          NamespaceRules.unmet(name, requested, stored) == null ? asStored(stored) : requested;
       try {
-        return change.apply(tied);
+        return change.run(stored, tied);
       } catch (ProblemException e) {
         boolean overtaken =
             e.isRefusal(Problem.Code.PRECONDITION_FAILED) && !tied.equals(requested);
@@ -55,14 +61,12 @@ final class ConditionalChanges {
     }
   }
 
-  private Precondition asStored(TenantId tenant, NamespaceName name, Precondition requested) {
-    return state.read(
-        view -> {
-          NamespaceRecord stored = StoredNamespaces.find(view, tenant, name);
-          if (stored != null) {
-            return new Precondition.AtGeneration(stored.generation());
-          }
-          return requested instanceof Precondition.Present ? requested : new Precondition.Absent();
-        });
+  private Precondition asStored(@Nullable NamespaceRecord stored) {
+    if (stored != null && !stored.deleted()) {
+      return new Precondition.AtGeneration(stored.generation());
+    }
+    return state.featureLevel() < FeatureLevel.KEPT_FIELDS
+        ? new Precondition.Absent()
+        : new Precondition.AbsentSince(stored == null ? 0 : stored.generation());
   }
 }

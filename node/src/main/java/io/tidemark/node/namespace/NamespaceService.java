@@ -1,10 +1,12 @@
 package io.tidemark.node.namespace;
 
 import io.tidemark.access.Permission;
+import io.tidemark.core.command.Outcome.Rejected;
 import io.tidemark.core.namespace.NamespaceCommand;
 import io.tidemark.core.namespace.NamespaceOutcome;
 import io.tidemark.core.namespace.NamespaceRecord;
 import io.tidemark.core.namespace.NamespaceRule;
+import io.tidemark.core.namespace.NamespaceRules;
 import io.tidemark.core.namespace.Precondition;
 import io.tidemark.core.state.EpochFloor;
 import io.tidemark.core.state.View;
@@ -36,6 +38,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
@@ -95,7 +98,7 @@ public final class NamespaceService {
   }
 
   /**
-   * Creates or changes a namespace. A rule that closes nothing keeps the stored closing.
+   * Creates or changes a namespace.
    *
    * @param neverIssued whether the caller asserts that the cluster from which this one was restored
    *     never issued IDs under this name, so that a sequence can begin at its start value
@@ -126,19 +129,34 @@ public final class NamespaceService {
         context,
         name,
         precondition,
-        guard ->
-            execute(
-                context,
-                new NamespaceCommand.PutNamespace(name, zoned, guard, asserted, immediate),
-                options.dryRun()));
+        (stored, guard) -> {
+          // The core might find it met later, by a rule that this one was not merged with.
+          Rejected unmet = NamespaceRules.unmet(name, precondition, stored);
+          if (unmet != null) {
+            throw ProblemException.of(unmet);
+          }
+          MergedRule merged = MergedRule.of(stored, zoned, options.omitted());
+          var command =
+              new NamespaceCommand.PutNamespace(name, merged.rule(), guard, asserted, immediate);
+          return execute(context, command, stored, merged.kept(), options.dryRun());
+        });
+  }
+
+  /** Returns the rule that {@link #put} would store. The read is linearizable. */
+  public MergedRule merged(
+      RequestContext context, NamespaceName name, NamespaceRule rule, Set<Safeguard> omitted) {
+    NamespaceKey key = new NamespaceKey(context.tenant(), name);
+    return state
+        .ungated()
+        .read(view -> MergedRule.of(view.table(NamespaceRecord.TABLE).get(key), rule, omitted));
   }
 
   private Change execute(
-      RequestContext context, NamespaceCommand.PutNamespace command, boolean dryRun) {
-    if (dryRun) {
-      state.catchUp();
-    }
-    NamespaceRecord before = replacedBy(context, command);
+      RequestContext context,
+      NamespaceCommand.PutNamespace command,
+      @Nullable NamespaceRecord before,
+      List<String> kept,
+      boolean dryRun) {
     NamespaceOutcome.NamespacePut put;
     LogPosition position = null;
     if (dryRun) {
@@ -150,32 +168,22 @@ public final class NamespaceService {
       position = committed.position();
     }
     Effects effects =
-        state.ungated().readLocal(view -> effects(view, context, before, put.namespace()));
+        state.ungated().readLocal(view -> effects(view, context, before, put.namespace(), kept));
     return position == null
         ? new Change(put.namespace(), put.created(), List.of(), List.of(), 0, effects)
         : inForce(put.namespace(), put.created(), position, effects);
   }
 
-  /**
-   * Returns the record that a command replaces if its precondition holds. It may be a tombstone.
-   */
-  private @Nullable NamespaceRecord replacedBy(
-      RequestContext context, NamespaceCommand.PutNamespace command) {
-    NamespaceKey key = new NamespaceKey(context.tenant(), command.namespace());
-    Optional<NamespaceRecord> local = state.ungated().findLocal(NamespaceRecord.TABLE, key);
-    if (command.precondition() instanceof Precondition.AtGeneration(long generation)
-        && local.map(NamespaceRecord::generation).orElse(0L) < generation) {
-      state.catchUp();
-      local = state.ungated().findLocal(NamespaceRecord.TABLE, key);
-    }
-    return local.orElse(null);
-  }
-
   private Effects effects(
-      View view, RequestContext context, @Nullable NamespaceRecord before, NamespaceRecord after) {
+      View view,
+      RequestContext context,
+      @Nullable NamespaceRecord before,
+      NamespaceRecord after,
+      List<String> kept) {
     List<String> warnings = new ArrayList<>(ChangeWarnings.of(view, before, after));
     warnings.addAll(warnings(view, context, after.name(), after.rule()));
-    return new Effects(Optional.ofNullable(before), PendingRetention.of(view, after), warnings);
+    return new Effects(
+        Optional.ofNullable(before), PendingRetention.of(view, after), warnings, kept);
   }
 
   private List<String> warnings(
@@ -228,7 +236,7 @@ public final class NamespaceService {
         context,
         name,
         precondition,
-        guard -> {
+        (_, guard) -> {
           var command = new NamespaceCommand.DeleteNamespace(name, guard);
           var deleted =
               commands.untilDecided(context, command, NamespaceOutcome.NamespaceDeleted.class);
@@ -386,8 +394,15 @@ public final class NamespaceService {
    *
    * @param dryRun whether to return or throw what the change would, and change nothing
    * @param immediateRetention whether a shorter retention takes effect without the wait
+   * @param omitted the safeguards that the request left out, so that their stored values stay
    */
-  public record Options(boolean dryRun, boolean immediateRetention) {}
+  public record Options(boolean dryRun, boolean immediateRetention, Set<Safeguard> omitted) {
+
+    /** Creates the options of a request that states every field. */
+    public Options(boolean dryRun, boolean immediateRetention) {
+      this(dryRun, immediateRetention, Set.of());
+    }
+  }
 
   /** How fresh a read must be. */
   public enum Consistency {
@@ -474,11 +489,14 @@ public final class NamespaceService {
    *
    * @param before the namespace or tombstone that it replaced
    * @param warnings risks of the change and of the stored rule, each with a remedy
+   * @param kept the omitted fields whose stored values stayed
    */
   public record Effects(
       Optional<NamespaceRecord> before,
       Optional<PendingRetention> pendingRetention,
-      List<String> warnings) {
-    static final Effects NONE = new Effects(Optional.empty(), Optional.empty(), List.of());
+      List<String> warnings,
+      List<String> kept) {
+    static final Effects NONE =
+        new Effects(Optional.empty(), Optional.empty(), List.of(), List.of());
   }
 }

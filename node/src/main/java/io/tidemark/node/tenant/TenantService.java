@@ -62,20 +62,28 @@ public final class TenantService {
     this.inForce = inForce;
   }
 
-  /** Creates a tenant or changes its limits. */
+  /** Creates a tenant or replaces all its limits. */
   public TenantChange putTenant(RequestContext context, TenantId name, TenantLimits limits) {
+    return putTenant(context, name, limits, TenantLimits.Kept.NONE);
+  }
+
+  /** Creates a tenant or changes the limits that are not kept. */
+  public TenantChange putTenant(
+      RequestContext context, TenantId name, TenantLimits limits, TenantLimits.Kept kept) {
     if (state.featureLevel() < FeatureLevel.TOKEN_ISSUER_REMOVAL) {
       requireNoFormerTokenIssuers(name);
     }
+    Optional<TenantRecord> stored =
+        state.ungated().read(view -> Optional.ofNullable(TenantRecord.of(view, name)));
+    var command =
+        state.featureLevel() >= FeatureLevel.KEPT_FIELDS
+            ? new AccessCommand.PutTenant(name, limits, kept)
+            : new AccessCommand.PutTenant(name, limits.keeping(kept, stored.orElse(null)));
+    var committed = commands.untilDecided(context, command, AccessOutcome.TenantStored.class);
     Optional<TenantLimits> previous =
-        state
-            .ungated()
-            .read(view -> Optional.ofNullable(TenantRecord.of(view, name)))
+        stored
             .map(TenantRecord::limits)
-            .filter(former -> !former.equals(limits));
-    var committed =
-        commands.untilDecided(
-            context, new AccessCommand.PutTenant(name, limits), AccessOutcome.TenantStored.class);
+            .filter(former -> !former.equals(committed.outcome().tenant().limits()));
     return new TenantChange(
         committed.outcome().tenant(),
         committed.outcome().created(),

@@ -58,7 +58,7 @@ final class AuthorizationServerTest {
                     discovery.path("jwks_uri").asText(),
                     new Grants(List.of(new Grant(Role.ISSUER)))),
                 "",
-                true));
+                TokenIssuerService.Omitted.NONE));
   }
 
   /**

@@ -175,7 +175,8 @@ final class DelegationTest {
         new TokenIssuer(
             "https://id.example.com", "ids", List.of("ES256"), List.of(), "", grants(Role.ADMIN));
     String keys = SigningKey.generate(cluster.root.id(), random).publicKey();
-    issuers.put(context, LOGIN, login, "{\"keys\":[%s]}".formatted(keys), true);
+    issuers.put(
+        context, LOGIN, login, "{\"keys\":[%s]}".formatted(keys), TokenIssuerService.Omitted.NONE);
   }
 
   private static Grants grants(Role role) {

@@ -266,7 +266,7 @@ final class DeletedTenantTest {
         new TokenIssuerName(name),
         new TokenIssuer(ISSUER, name, List.of("RS256"), List.of(), "", admin),
         new JWKSet(key).toString(),
-        false);
+        TokenIssuerService.Omitted.NONE);
   }
 
   private Caller caller() {

@@ -87,7 +87,7 @@ final class ExternalTokensTest {
             keysFrom,
             new Grants(List.of(new Grant(Role.ISSUER)))),
         "",
-        true);
+        TokenIssuerService.Omitted.NONE);
   }
 
   private long now() {

@@ -75,7 +75,7 @@ final class TokenClaimsTest {
             grants(role),
             new RequiredClaims(accepted)),
         new JWKSet(trustedKey).toString(),
-        false);
+        TokenIssuerService.Omitted.NONE);
   }
 
   private static Grants grants(Role... roles) {

@@ -74,7 +74,11 @@ final class TrustedTokenIssuersTest {
 
   private Changed<Entry> put(String name, Role role, String subject, String jwks) {
     return service.put(
-        cluster.rootContext(), new TokenIssuerName(name), trusted(role, "", subject), jwks, true);
+        cluster.rootContext(),
+        new TokenIssuerName(name),
+        trusted(role, "", subject),
+        jwks,
+        TokenIssuerService.Omitted.NONE);
   }
 
   /** Stores an entry as an earlier version did, without validation. */

@@ -52,7 +52,7 @@ final class TenantSharesTest {
     store.writeOnly(
         tables -> {
           for (int i = from; i < to; i++) {
-            tables.table(PoolRecord.TABLE).put(pool(tenant, i), new PoolRecord(10, 0));
+            tables.table(PoolRecord.TABLE).put(pool(tenant, i), new PoolRecord(10, 0, null));
           }
         });
   }

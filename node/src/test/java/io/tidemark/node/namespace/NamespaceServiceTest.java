@@ -69,6 +69,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -318,6 +319,29 @@ final class NamespaceServiceTest {
     node.log.release(0);
     assertEquals(3, get(mine).namespace().generation());
     assertEquals(described("mine"), stored().rule());
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void anOmittedStartIsKeptFromAConcurrentChange(boolean deleted) {
+    if (!deleted) {
+      put(RULE, Precondition.none());
+    }
+    TestingNode other = node.sibling("n2");
+    node.log.next(Fate.HOLD);
+    var options = new NamespaceService.Options(false, false, Set.of(Safeguard.START));
+    CompletableFuture<Change> mine =
+        later(() -> service.put(CONTEXT, ORDERS, RULE, Precondition.none(), false, options));
+    await().until(() -> node.log.held() == 1);
+    NamespaceRule seeded = NamespaceRule.of(SequenceRule.DEFAULT.withStart(500));
+    var _ = other.outcomeOf(TestCommands.putNamespace(ORDERS, seeded, Precondition.none()));
+    if (deleted) {
+      var _ = other.outcomeOf(new NamespaceCommand.DeleteNamespace(ORDERS, Precondition.none()));
+    }
+    node.log.release(0);
+
+    assertEquals(List.of("start"), get(mine).effects().kept());
+    assertEquals(seeded, stored().rule());
   }
 
   private static NamespaceRule described(String description) {

@@ -102,7 +102,21 @@ public sealed interface AccessCommand extends Command
   record TakeQuota(long countMin, long countWanted) implements AccessCommand {}
 
   /** Creates a tenant, or changes its limits. */
-  record PutTenant(TenantId tenant, TenantLimits limits) implements AccessCommand {}
+  record PutTenant(TenantId tenant, TenantLimits limits, TenantLimits.Kept kept)
+      implements AccessCommand {
+
+    /** Creates a command that replaces all limits. */
+    public PutTenant(TenantId tenant, TenantLimits limits) {
+      this(tenant, limits, TenantLimits.Kept.NONE);
+    }
+
+    @Override
+    public int featureLevel() {
+      return kept.equals(TenantLimits.Kept.NONE)
+          ? AccessCommand.super.featureLevel()
+          : FeatureLevel.KEPT_FIELDS;
+    }
+  }
 
   /** Deletes a tenant that has no keys and no live namespaces. */
   record DeleteTenant(TenantId tenant) implements AccessCommand {}

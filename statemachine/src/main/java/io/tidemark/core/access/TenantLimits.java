@@ -1,5 +1,7 @@
 package io.tidemark.core.access;
 
+import org.jspecify.annotations.Nullable;
+
 /**
  * The limits of a tenant. 0 means unlimited.
  *
@@ -14,6 +16,20 @@ public record TenantLimits(long idsPerSecond, long idsPerDay, long namespaces) {
 
   /** The largest allowed namespace limit. Creating a namespace scans up to this many rows. */
   public static final long NAMESPACES_MAX = 100_000;
+
+  /** Which limits a change leaves as they are. */
+  public record Kept(boolean idsPerSecond, boolean idsPerDay, boolean namespaces) {
+    public static final Kept NONE = new Kept(false, false, false);
+  }
+
+  /** Returns these limits with the kept ones of a tenant. A new tenant has none to keep. */
+  public TenantLimits keeping(Kept kept, @Nullable TenantRecord tenant) {
+    TenantLimits stored = tenant == null ? NONE : tenant.limits();
+    return new TenantLimits(
+        kept.idsPerSecond ? stored.idsPerSecond : idsPerSecond,
+        kept.idsPerDay ? stored.idsPerDay : idsPerDay,
+        kept.namespaces ? stored.namespaces : namespaces);
+  }
 
   /** Returns whether all values are in range. */
   public boolean isValid() {

@@ -22,9 +22,14 @@ public sealed interface TokenCommand extends AccessCommand {
    * @param removesClaims whether the stored claims are dropped if {@code trusted} has none.
    *     Otherwise they stay, so that a client that doesn't know about claims can't remove them by
    *     accident
+   * @param keepsSubjects whether stored subjects take the place of those of {@code trusted}
    */
   record PutTokenIssuer(
-      TokenIssuerName name, TokenIssuer trusted, List<String> keys, boolean removesClaims)
+      TokenIssuerName name,
+      TokenIssuer trusted,
+      List<String> keys,
+      boolean removesClaims,
+      boolean keepsSubjects)
       implements TokenCommand {
 
     public PutTokenIssuer {
@@ -32,11 +37,14 @@ public sealed interface TokenCommand extends AccessCommand {
     }
 
     public PutTokenIssuer(TokenIssuerName name, TokenIssuer trusted, List<String> keys) {
-      this(name, trusted, keys, false);
+      this(name, trusted, keys, false, false);
     }
 
     @Override
     public int featureLevel() {
+      if (keepsSubjects) {
+        return FeatureLevel.KEPT_FIELDS;
+      }
       if (removesClaims || !trusted.claims().isEmpty()) {
         return FeatureLevel.TOKEN_CLAIMS;
       }

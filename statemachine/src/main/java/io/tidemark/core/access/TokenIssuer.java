@@ -52,8 +52,17 @@ public record TokenIssuer(
     this(issuer, audience, algorithms, subjects, keysFrom, grants, RequiredClaims.NONE);
   }
 
+  public TokenIssuer withSubjects(List<String> allowed) {
+    return new TokenIssuer(issuer, audience, algorithms, allowed, keysFrom, grants, claims);
+  }
+
   public TokenIssuer withClaims(RequiredClaims required) {
     return new TokenIssuer(issuer, audience, algorithms, subjects, keysFrom, grants, required);
+  }
+
+  /** Returns whether it requires neither a subject nor a claim. */
+  public boolean isUnrestricted() {
+    return subjects.isEmpty() && claims.isEmpty();
   }
 
   /** Returns whether the subject is allowed. */

@@ -9,6 +9,7 @@ import io.tidemark.core.command.Outcome.Rejected;
 import io.tidemark.core.command.RejectionReason;
 import io.tidemark.core.state.Transition;
 import io.tidemark.core.value.FeatureLevel;
+import io.tidemark.core.value.TenantId;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -78,9 +79,26 @@ public final class TokenRules {
       return misplaced;
     }
     TokenIssuerRecord stored = transition.view().table(TokenIssuerRecord.TABLE).get(command.name());
+    // A request that omits the tenant would give a customer's users roles in the default one.
+    if (stored != null
+        && envelope.tenant().equals(TenantId.DEFAULT)
+        && !stored.tenant().equals(TenantId.DEFAULT)
+        && transition.featureLevel() >= FeatureLevel.KEPT_FIELDS) {
+      return Rejected.of(
+          RejectionReason.BAD_COMMAND,
+          "token issuer %1$s belongs to tenant %2$s; name that tenant (--tenant %2$s), or distrust the issuer first"
+              .formatted(command.name(), stored.tenant()));
+    }
     TokenIssuer trusted = command.trusted();
     if (stored != null && trusted.claims().isEmpty() && !command.removesClaims()) {
       trusted = trusted.withClaims(stored.trusted().claims());
+    }
+    if (stored != null && command.keepsSubjects()) {
+      trusted = trusted.withSubjects(stored.trusted().subjects());
+    }
+    Rejected shared = SharedAudiences.refusal(trusted);
+    if (shared != null && transition.featureLevel() >= FeatureLevel.SHARED_AUDIENCE_CHECK) {
+      return shared;
     }
     if (transition.featureLevel() >= FeatureLevel.TOKEN_ISSUER_OVERLAP_CHECK) {
       List<TokenIssuerRecord> all = new ArrayList<>();

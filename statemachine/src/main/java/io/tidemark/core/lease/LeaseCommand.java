@@ -43,7 +43,8 @@ public sealed interface LeaseCommand extends Command {
    * @param holder identifies one run of a generator, because another run doesn't know which
    *     timestamps this one used
    * @param bits the width of a worker number, 1 to {@link PoolRecord#BITS_MAX}
-   * @param workers the numbers that the generator accepts; null for all
+   * @param workers the numbers that the generator accepts, which the pool then keeps; null for the
+   *     kept ones
    */
   record ClaimNumber(
       NamespaceName pool, String holder, int bits, long ttlMillis, @Nullable WorkerRange workers)

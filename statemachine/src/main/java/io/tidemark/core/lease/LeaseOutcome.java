@@ -25,6 +25,8 @@ public sealed interface LeaseOutcome extends Outcome {
    * The generator holds the worker number.
    *
    * @param window the timestamps that it may use, whatever its clock says
+   * @param keptWorkers whether the claim named no range, and the pool has one
    */
-  record NumberClaimed(int number, TimeWindow window, long token) implements LeaseOutcome {}
+  record NumberClaimed(int number, TimeWindow window, long token, boolean keptWorkers)
+      implements LeaseOutcome {}
 }

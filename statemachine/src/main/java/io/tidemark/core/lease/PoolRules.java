@@ -11,6 +11,7 @@ import io.tidemark.core.event.EventRules;
 import io.tidemark.core.event.EventText;
 import io.tidemark.core.state.EpochFloor;
 import io.tidemark.core.state.Transition;
+import io.tidemark.core.value.FeatureLevel;
 import io.tidemark.core.value.FieldFault;
 import io.tidemark.core.value.NamespaceKey;
 import io.tidemark.core.value.TenantId;
@@ -48,13 +49,18 @@ final class PoolRules {
     if (command.bits() < 1 || command.bits() > PoolRecord.BITS_MAX) {
       return invalid("%d is not within 1..%d".formatted(command.bits(), PoolRecord.BITS_MAX));
     }
-    WorkerRange range = WorkerRange.orAll(command.workers(), command.bits());
-    Optional<FieldFault> fault = range.fault(command.bits());
-    if (fault.isPresent()) {
-      return invalid(fault.get());
-    }
     NamespaceKey key = new NamespaceKey(envelope.tenant(), command.pool());
     PoolRecord pool = transition.view().table(PoolRecord.TABLE).get(key);
+    WorkerRange workers = PoolRecord.rangeOf(pool, command.workers());
+    WorkerRange range = WorkerRange.orAll(workers, command.bits());
+    Optional<FieldFault> fault = range.fault(command.bits());
+    if (fault.isPresent()) {
+      return command.workers() != null
+          ? invalid(fault.get())
+          : invalid(
+              "pool %s keeps the workers %s, which don't fit in %d bits; send more bits, other workers, or null as workers"
+                  .formatted(command.pool(), range, command.bits()));
+    }
     if (pool != null && pool.bits() != command.bits()) {
       if (!deleteNumbers(transition, key)) {
         return invalid(
@@ -67,9 +73,13 @@ final class PoolRules {
       return Rejected.of(
           RejectionReason.LIMIT_REACHED, "the cluster has reached its limit of pools");
     }
-    PoolRecord known = pool == null ? new PoolRecord(command.bits(), 0) : pool;
+    boolean keepsRange =
+        transition.featureLevel() >= FeatureLevel.KEPT_FIELDS && range.size() < 1 << command.bits();
+    PoolRecord known =
+        new PoolRecord(command.bits(), pool == null ? 0 : pool.used(), keepsRange ? range : null);
     Found found = find(transition, key, range, command.holder());
-    if (found != null && !range.contains(found.key().number())) {
+    // A generator that accepts any number goes on with its own when another narrows the pool.
+    if (found != null && command.workers() != null && !range.contains(found.key().number())) {
       return invalid(
           new FieldFault(
               "workers",
@@ -84,8 +94,7 @@ final class PoolRules {
       return Rejected.of(
           RejectionReason.NO_WORKER_FREE,
           "all %d numbers of pool %s%s are in use; each is free a minute after its generator has stopped"
-              .formatted(
-                  range.size(), command.pool(), command.workers() == null ? "" : " in " + range));
+              .formatted(range.size(), command.pool(), workers == null ? "" : " in " + range));
     }
     PoolNumberRecord last = found.last();
     boolean renews =
@@ -137,8 +146,13 @@ final class PoolRules {
       recordLease(transition, envelope, found.key(), next);
     }
     int used = last == null ? pool.used() + 1 : pool.used();
-    transition.put(PoolRecord.TABLE, found.key().pool(), new PoolRecord(pool.bits(), used));
-    return new LeaseOutcome.NumberClaimed(found.key().number(), next.window(), next.token());
+    transition.put(
+        PoolRecord.TABLE, found.key().pool(), new PoolRecord(pool.bits(), used, pool.workers()));
+    return new LeaseOutcome.NumberClaimed(
+        found.key().number(),
+        next.window(),
+        next.token(),
+        command.workers() == null && pool.workers() != null);
   }
 
   private static long fullSecond(long millis) {

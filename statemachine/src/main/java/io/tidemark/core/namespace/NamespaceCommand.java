@@ -34,11 +34,19 @@ public sealed interface NamespaceCommand extends Command {
 
     @Override
     public int featureLevel() {
-      return Math.max(rule.featureLevel(), immediateRetention ? FeatureLevel.DELAYED_RETENTION : 1);
+      return Math.max(
+          Math.max(rule.featureLevel(), precondition.featureLevel()),
+          immediateRetention ? FeatureLevel.DELAYED_RETENTION : 1);
     }
   }
 
   /** Deletes a namespace. A tombstone keeps its rule and high-water marks. */
   record DeleteNamespace(NamespaceName namespace, Precondition precondition)
-      implements NamespaceCommand {}
+      implements NamespaceCommand {
+
+    @Override
+    public int featureLevel() {
+      return precondition.featureLevel();
+    }
+  }
 }

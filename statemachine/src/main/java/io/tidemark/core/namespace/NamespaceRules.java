@@ -83,7 +83,7 @@ public final class NamespaceRules {
     if (stored != null && stored.lastChange().isRetriedBy(envelope)) {
       return new NamespaceOutcome.NamespacePut(stored, stored.isUnchanged(transition.view()));
     }
-    Rejected unmet = unmet(command.namespace(), command.precondition(), live);
+    Rejected unmet = unmet(command.namespace(), command.precondition(), stored);
     if (unmet != null) {
       return unmet;
     }
@@ -246,7 +246,7 @@ public final class NamespaceRules {
     if (live == null) {
       return notFound(command.namespace());
     }
-    Rejected unmet = unmet(command.namespace(), command.precondition(), live);
+    Rejected unmet = unmet(command.namespace(), command.precondition(), stored);
     if (unmet != null) {
       return unmet;
     }
@@ -338,14 +338,20 @@ public final class NamespaceRules {
     return kind.name().toLowerCase(Locale.ROOT);
   }
 
-  private static @Nullable Rejected unmet(
-      NamespaceName name, Precondition precondition, @Nullable NamespaceRecord live) {
+  /** Returns a rejection unless the stored namespace or tombstone meets a precondition, or null. */
+  public static @Nullable Rejected unmet(
+      NamespaceName name, Precondition precondition, @Nullable NamespaceRecord stored) {
+    NamespaceRecord live = stored == null || stored.deleted() ? null : stored;
     return switch (precondition) {
       case Precondition.None ignored -> null;
       case Precondition.Absent ignored ->
           live == null
               ? null
               : unmet("namespace %s exists, at generation %d".formatted(name, live.generation()));
+      case Precondition.AbsentSince(long generation) ->
+          live == null && (stored == null ? 0 : stored.generation()) == generation
+              ? null
+              : unmet("namespace %s was changed concurrently; try again".formatted(name));
       case Precondition.Present ignored ->
           live != null ? null : unmet("namespace %s does not exist".formatted(name));
       case Precondition.AtGeneration(long generation) -> {

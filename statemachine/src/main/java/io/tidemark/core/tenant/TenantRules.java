@@ -42,10 +42,11 @@ public final class TenantRules {
       return Rejected.of(RejectionReason.BAD_COMMAND, "a limit of the tenant is out of bounds");
     }
     TenantRecord stored = TenantRecord.of(transition.view(), command.tenant());
+    TenantLimits limits = command.limits().keeping(command.kept(), stored);
     if (stored == null) {
-      return create(transition, envelope, command.tenant(), command.limits());
+      return create(transition, envelope, command.tenant(), limits);
     }
-    return update(transition, stored, stored.limited(command.limits()));
+    return update(transition, stored, stored.limited(limits));
   }
 
   private static Outcome create(

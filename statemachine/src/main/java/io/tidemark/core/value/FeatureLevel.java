@@ -264,6 +264,12 @@ public final class FeatureLevel {
   /** Enables holding a step of replicated time because the voters saw their clocks jump. */
   public static final int CLOCK_LEADS = 13;
 
+  /** Enables keeping what a write omits: atomically, and also the range of a worker pool. */
+  public static final int KEPT_FIELDS = 13;
+
+  /** Enables refusing a token issuer that is known to admit strangers. */
+  public static final int SHARED_AUDIENCE_CHECK = 13;
+
   /** The highest level that this version supports. */
   public static final int LATEST = 13;
 

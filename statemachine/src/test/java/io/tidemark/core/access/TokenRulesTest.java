@@ -89,6 +89,22 @@ final class TokenRulesTest {
   }
 
   @Test
+  void aChangeKeepsTheSubjectsThatAreStoredWhenItIsDecided() {
+    by(Principal.ofDisk("n1"), new AccessCommand.ResetRootKey(ROOT, SecretHash.of("s")));
+    Principal root = Principal.of(ROOT);
+    Grants reader = new Grants(List.of(new Grant(Role.READER)));
+    TokenIssuer open = new TokenIssuer("i", "account", List.of("ES256"), List.of(), "", reader);
+    Command keep = new TokenCommand.PutTokenIssuer(CORP, open, List.of("k"), false, true);
+    assertRejected(RejectionReason.BAD_COMMAND, by(root, keep));
+
+    TokenIssuer limited = open.withSubjects(List.of("ann"));
+    by(root, new TokenCommand.PutTokenIssuer(CORP, limited, List.of("k")));
+
+    var stored = assertInstanceOf(TokenOutcome.TokenIssuerStored.class, by(root, keep));
+    assertEquals(limited, stored.tokenIssuer().trusted());
+  }
+
+  @Test
   void onlyARootKeyCanTrustAnIssuerAndNeverWithRootAccess() {
     Grants reader = new Grants(List.of(new Grant(Role.READER)));
     List<String> keys = List.of("k");

@@ -115,12 +115,25 @@ final class LeaseRulesTest {
     assertRejected(RejectionReason.NO_WORKER_FREE, n1.propose(claim("c", 2, 3)));
     assertRejected(RejectionReason.RULE_INVALID, n1.propose(claim("a", 0, 1)));
     assertRejected(RejectionReason.RULE_INVALID, n1.propose(claim("c", 2, 4)));
-    assertEquals(0, number(new LeaseCommand.ClaimNumber(TILL, "d", 2, SECOND, null)));
+    assertRejected(
+        RejectionReason.NO_WORKER_FREE,
+        n1.propose(new LeaseCommand.ClaimNumber(TILL, "d", 2, SECOND, null)));
+    assertEquals(0, number(claim("d", 0, 3)));
     assertEquals(1, number(claim("e", 1, 3)));
     cluster.passMillis(30 * SECOND);
     assertRejected(RejectionReason.NO_WORKER_FREE, n1.propose(claim("c", 2, 3)));
     cluster.passMillis(32 * SECOND);
     assertEquals(2, number(claim("c", 2, 3)));
+  }
+
+  @Test
+  void aGeneratorWithoutARangeKeepsItsNumberWhenAnotherNarrowsThePool() {
+    var any = new LeaseCommand.ClaimNumber(TILL, "a", 2, SECOND, null);
+    assertEquals(0, number(any));
+    assertEquals(2, number(claim("b", 2, 3)));
+
+    assertEquals(0, number(any));
+    assertEquals(3, number(new LeaseCommand.ClaimNumber(TILL, "c", 2, SECOND, null)));
   }
 
   @Test

@@ -67,7 +67,8 @@ final class FormerTenantTest extends TenantScenario {
           for (int i = 0; i <= FormerTenant.LEFTOVERS_MAX; i++) {
             tables
                 .table(PoolRecord.TABLE)
-                .put(new NamespaceKey(ACME, new NamespaceName("p" + i)), new PoolRecord(4, 0));
+                .put(
+                    new NamespaceKey(ACME, new NamespaceName("p" + i)), new PoolRecord(4, 0, null));
           }
         });
     delete();

@@ -1,9 +1,11 @@
 package io.tidemark.http.api.access;
 
+import static com.fasterxml.jackson.annotation.JsonInclude.Include.NON_EMPTY;
 import static com.fasterxml.jackson.annotation.JsonInclude.Include.NON_NULL;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.swagger.v3.oas.annotations.media.Schema;
+import io.tidemark.core.access.TenantLimits;
 import io.tidemark.core.access.TenantRecord;
 import io.tidemark.core.namespace.NamespaceRecord;
 import io.tidemark.http.api.HoldingNode;
@@ -14,6 +16,7 @@ import io.tidemark.node.tenant.TenantService.TenantChange;
 import io.tidemark.node.tenant.TenantState;
 import io.tidemark.node.tenant.TenantStatus;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -29,6 +32,7 @@ import org.jspecify.annotations.Nullable;
  * @param inForceOn members and issuers that have applied the change
  * @param stillHolding members and issuers that may still use the previous state
  * @param previousLimits the quotas that a change has replaced
+ * @param kept the quotas that a PUT omitted, and whose stored values stayed
  * @param state whether the tenant is served; absent before version 1.2
  * @param deletedAt when the tenant was deleted, if that is known
  * @param purgedRows how many rows its purge has erased so far
@@ -43,28 +47,46 @@ public record Tenant(
     @JsonInclude(NON_NULL) @Nullable List<String> inForceOn,
     @JsonInclude(NON_NULL) @Nullable List<HoldingNode> stillHolding,
     @JsonInclude(NON_NULL) @Nullable TenantQuotas previousLimits,
+    @JsonInclude(NON_EMPTY) @Nullable List<String> kept,
     @Schema(oneOf = TenantState.class) @Nullable String state,
     @JsonInclude(NON_NULL) @Nullable Instant deletedAt,
     @JsonInclude(NON_NULL) @LongAsString @Nullable Long purgedRows,
     @JsonInclude(NON_NULL) @Nullable Map<String, Object> deletedNamespaces) {
 
   public static Tenant of(TenantStatus status) {
-    return of(status, null, null);
+    return of(status, null, List.of(), null);
   }
 
   public static Tenant of(TenantChange change) {
-    return of(TenantStatus.of(change.tenant()), change, null);
+    return of(TenantStatus.of(change.tenant()), change, List.of(), null);
+  }
+
+  /** Converts the result of a PUT. */
+  public static Tenant of(TenantChange change, TenantLimits requested) {
+    TenantLimits stored = change.tenant().limits();
+    List<String> kept = new ArrayList<>();
+    if (stored.idsPerSecond() != requested.idsPerSecond()) {
+      kept.add("ids_per_second");
+    }
+    if (stored.idsPerDay() != requested.idsPerDay()) {
+      kept.add("ids_per_day");
+    }
+    if (stored.namespaces() != requested.namespaces()) {
+      kept.add("namespaces");
+    }
+    return of(TenantStatus.of(change.tenant()), change, kept, null);
   }
 
   public static Tenant undeleted(TenantChange change, List<NamespaceRecord> tombstones) {
     Map<String, Object> rules = new LinkedHashMap<>();
     tombstones.forEach(deleted -> rules.put(deleted.name().value(), Namespace.ruleFields(deleted)));
-    return of(TenantStatus.of(change.tenant()), change, rules);
+    return of(TenantStatus.of(change.tenant()), change, List.of(), rules);
   }
 
   private static Tenant of(
       TenantStatus status,
       @Nullable TenantChange change,
+      List<String> kept,
       @Nullable Map<String, Object> deletedNamespaces) {
     TenantRecord stored = status.record();
     boolean purged = status.state() == TenantState.PURGING || status.state() == TenantState.PURGED;
@@ -76,6 +98,7 @@ public record Tenant(
         change == null ? null : Conversions.inForceOn(change.inForce()),
         change == null ? null : Conversions.stillHolding(change.inForce()),
         change == null ? null : change.previous().map(TenantQuotas::of).orElse(null),
+        kept,
         ApiNames.of(status.state()),
         Conversions.time(status.deletedMillis()),
         purged ? status.purgedRows() : null,

@@ -20,7 +20,8 @@ import org.jspecify.annotations.Nullable;
  * @param audience the {@code aud} of tokens for this cluster, or the {@code client_id} of those
  *     without one
  * @param algorithms accepted signature algorithms
- * @param subjects accepted subjects; any if omitted
+ * @param subjects accepted subjects. If omitted, stored subjects stay; null or an empty list
+ *     accepts any
  * @param claims the claims that a token must have, each with a value or a list of alternatives.
  *     Dots lead into nested claims. If omitted, stored claims stay; an empty object removes them
  * @param grants the roles granted, and their namespaces

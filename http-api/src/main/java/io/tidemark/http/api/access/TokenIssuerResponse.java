@@ -34,6 +34,7 @@ import org.jspecify.annotations.Nullable;
  * @param grants the roles granted, and their namespaces
  * @param keysChangedAt when its public keys last changed
  * @param warnings issues that an operator should fix; omitted if there are none
+ * @param kept the fields that a PUT omitted, and whose stored values stayed
  * @param inForceOn members and issuers that have applied the change
  * @param stillHolding members and issuers that may still use the previous state
  */
@@ -52,6 +53,7 @@ public record TokenIssuerResponse(
     List<RoleGrant> grants,
     @Nullable Instant keysChangedAt,
     @JsonInclude(NON_EMPTY) @Nullable List<String> warnings,
+    @JsonInclude(NON_EMPTY) @Nullable List<String> kept,
     @JsonInclude(NON_NULL) @Nullable List<String> inForceOn,
     @JsonInclude(NON_NULL) @Nullable List<HoldingNode> stillHolding) {
 
@@ -74,6 +76,7 @@ public record TokenIssuerResponse(
         RoleGrant.of(trusted.grants()),
         Conversions.time(stored.keysMillis()),
         entry.warnings(),
+        entry.kept(),
         propagation == null ? null : Conversions.inForceOn(propagation),
         propagation == null ? null : Conversions.stillHolding(propagation));
   }

@@ -16,7 +16,8 @@ import org.jspecify.annotations.Nullable;
  *
  * @param bits width of the worker number
  * @param ttl the lease duration, such as 60s
- * @param workers the numbers to choose from, such as 512-1023; by default all
+ * @param workers the numbers to choose from, such as 512-1023. The pool keeps them for requests
+ *     that omit the field; null allows all again
  */
 public record WorkerRequest(
     @Min(1) @Max(PoolRecord.BITS_MAX) @Nullable Integer bits,
@@ -38,7 +39,7 @@ public record WorkerRequest(
     }
   }
 
-  /** Returns the numbers to choose from, or null for all. */
+  /** Returns the numbers to choose from, or null if none are given. */
   public @Nullable WorkerRange range() {
     return workers == null ? null : WorkerRange.parse(workers).orElse(null);
   }

@@ -17,12 +17,16 @@ import io.tidemark.node.service.request.RequestContext;
  */
 public record DeletedCounter(@LongAsString Long start, @LongAsString Long highWaterMark) {
 
-  /** Reads a deleted namespace that could serve as a Redis key. Blocks. */
+  /**
+   * Reads a deleted namespace that could serve as a Redis key, as any unused sequence can. Blocks.
+   */
   public static DeletedCounter read(
       ServiceSet services, RequestContext context, NamespaceName name) {
     Listed listed = services.namespaces().findDeleted(context, name).orElse(null);
     SequenceRule rule = listed == null ? null : listed.namespace().rule().sequence();
-    if (listed == null || rule == null || !CounterStatus.isPlain(rule)) {
+    if (listed == null
+        || rule == null
+        || (listed.namespace().isFrozen() && !CounterStatus.isPlain(rule))) {
       throw ProblemException.refused(
           Problem.Code.NAMESPACE_NOT_FOUND, "there is no deleted counter named %s".formatted(name));
     }

@@ -1,5 +1,6 @@
 package io.tidemark.http.api.namespace;
 
+import static com.fasterxml.jackson.annotation.JsonInclude.Include.NON_EMPTY;
 import static com.fasterxml.jackson.annotation.JsonInclude.Include.NON_NULL;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
@@ -62,6 +63,7 @@ import org.jspecify.annotations.Nullable;
  * @param warnings risks of the stored rule, each with a remedy; only in the response to a change
  * @param previous the former values of the fields that a change has replaced. Send it as a PATCH to
  *     take the change back
+ * @param kept the fields that a PUT omitted, and whose stored values stayed
  * @param dryRun present if the change was only checked
  */
 public record Namespace(
@@ -87,6 +89,7 @@ public record Namespace(
     @JsonInclude(NON_NULL) @Nullable List<HoldingNode> stillHolding,
     @JsonInclude(NON_NULL) @Nullable List<String> warnings,
     @JsonInclude(NON_NULL) @Nullable Map<String, Object> previous,
+    @JsonInclude(NON_EMPTY) @Nullable List<String> kept,
     @JsonInclude(NON_NULL) @Nullable Boolean dryRun) {
 
   /** The fields that change with a rule, but are not part of it. */
@@ -292,6 +295,7 @@ public record Namespace(
         change == null ? null : holdingNodes(change),
         change == null || change.warnings().isEmpty() ? null : change.warnings(),
         change == null ? null : previousValues(change),
+        change == null ? null : change.effects().kept(),
         dryRun ? true : null);
   }
 }

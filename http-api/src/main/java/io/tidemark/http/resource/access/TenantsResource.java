@@ -16,6 +16,7 @@ import io.swagger.v3.oas.annotations.media.Schema;
 import io.swagger.v3.oas.annotations.parameters.RequestBody;
 import io.swagger.v3.oas.annotations.tags.Tag;
 import io.tidemark.access.Permission;
+import io.tidemark.core.access.TenantLimits;
 import io.tidemark.core.namespace.NamespaceRecord;
 import io.tidemark.core.value.TenantId;
 import io.tidemark.http.annotation.Cost;
@@ -103,7 +104,7 @@ final class TenantsResource {
     return Tenant.of(service().tenant(name(tenant), includeDeleted));
   }
 
-  /** Create a tenant or change its quotas. */
+  /** Create a tenant or change its quotas. An omitted quota stays, and null removes it. */
   @Put("/{tenant}")
   @Cost(Cost.Size.SMALL)
   @RequiresPermission(Permission.ROOT)
@@ -113,9 +114,13 @@ final class TenantsResource {
       Exchange exchange, @PathVariable String tenant, @Body byte[] body) {
     TenantId name = name(tenant); // An invalid name is reported before an invalid body.
     TenantRequest request = Requests.bind(Requests.fields(body), TenantRequest.class);
-    TenantChange change = service().putTenant(exchange.context(), name, request.toLimits());
+    TenantLimits limits = request.toLimits();
+    TenantChange change =
+        service()
+            .putTenant(
+                exchange.context(), name, limits, TenantRequest.omitted(Requests.fields(body)));
     return HttpResponse.status(change.created() ? HttpStatus.CREATED : HttpStatus.OK)
-        .body(Tenant.of(change));
+        .body(Tenant.of(change, limits));
   }
 
   /**

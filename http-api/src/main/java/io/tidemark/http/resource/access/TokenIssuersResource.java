@@ -84,6 +84,7 @@ final class TokenIssuersResource {
     TokenIssuerName name = name(issuer);
     JsonFields fields = Requests.fields(body);
     Optional<String> keys = fields.object("jwks").map(PublicKeySetParser::parse);
+    var omitted = new TokenIssuerService.Omitted(fields.omits("subjects"), !fields.has("claims"));
     TokenIssuerRequest request = RecordBinder.bind(fields, TokenIssuerRequest.class);
     if (keys.isPresent() == (request.jwksUri() != null)) {
       fields.addError("jwks_uri", "or jwks is required, and not both");
@@ -96,7 +97,7 @@ final class TokenIssuersResource {
                 name,
                 request.toIssuer(),
                 keys.orElse(""),
-                request.claims() == null);
+                omitted);
     return TokenIssuerResponse.of(changed.value(), changed.inForce());
   }
 

@@ -2,6 +2,7 @@ package io.tidemark.http.resource.namespace;
 
 import io.micronaut.http.HttpHeaders;
 import io.tidemark.core.namespace.NamespaceRecord;
+import io.tidemark.core.namespace.NamespaceRules;
 import io.tidemark.core.namespace.Precondition;
 import io.tidemark.core.value.NamespaceName;
 import io.tidemark.http.edge.Exchange;
@@ -87,10 +88,8 @@ final class NamespaceChanges {
     long generation = stored.map(NamespaceRecord::generation).orElse(0L);
     boolean met =
         switch (conditions) {
-          case Preconditions.One(Precondition.None _) -> true;
-          case Preconditions.One(Precondition.Absent _) -> stored.isEmpty();
-          case Preconditions.One(Precondition.Present _) -> stored.isPresent();
-          case Preconditions.One(Precondition.AtGeneration(long one)) -> generation == one;
+          case Preconditions.One(Precondition one) ->
+              NamespaceRules.unmet(name, one, stored.orElse(null)) == null;
           case Preconditions.OneOf(var generations) -> generations.contains(generation);
         };
     if (!met) {

@@ -38,16 +38,19 @@ import io.tidemark.http.edge.Requests;
 import io.tidemark.http.json.JsonFields;
 import io.tidemark.http.problem.HttpProblems;
 import io.tidemark.http.resource.Services;
+import io.tidemark.node.namespace.MergedRule;
 import io.tidemark.node.namespace.NamespaceService;
 import io.tidemark.node.namespace.NamespaceService.Change;
 import io.tidemark.node.namespace.NamespaceService.Consistency;
 import io.tidemark.node.namespace.NamespaceService.Listed;
+import io.tidemark.node.namespace.Safeguard;
 import io.tidemark.node.service.DocumentDate;
 import io.tidemark.node.service.request.Problem.Code;
 import jakarta.validation.constraints.Max;
 import jakarta.validation.constraints.Min;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -119,8 +122,10 @@ final class NamespacesResource {
   }
 
   /**
-   * Create or replace a namespace's rule. Omitted fields take their defaults, except {@code
-   * closed_through}, which is kept.
+   * Create or replace a namespace's rule. Omitted fields take their defaults, except {@code start},
+   * {@code max}, {@code max_length}, {@code allowed_series}, {@code chronological}, {@code workers}
+   * and {@code closed_through}. Those stay, also after a deletion. Null clears each of them but
+   * {@code closed_through}.
    *
    * @param dryRun whether to return the response of the change, and change nothing
    * @param immediateRetention whether a shorter retention takes effect at once, not after seven
@@ -153,9 +158,10 @@ final class NamespacesResource {
       @QueryValue(value = "dry_run", defaultValue = "false") boolean dryRun,
       @QueryValue(value = "immediate_retention", defaultValue = "false") boolean immediateRetention,
       @Body byte[] body) {
-    var options = new NamespaceService.Options(dryRun, immediateRetention);
     NamespaceName namespace = Requests.namespace(name);
     JsonFields fields = Requests.fields(body);
+    var options =
+        new NamespaceService.Options(dryRun, immediateRetention, RuleParser.omitted(fields));
     if (!fields.has("kind")) {
       return changed(
           options,
@@ -249,8 +255,9 @@ final class NamespacesResource {
   }
 
   /**
-   * Preview upcoming IDs. Uses the rule in the body, or the namespace's rule if there is no body. A
-   * body with only {@code closed_through} checks whether the books can be closed.
+   * Preview upcoming IDs. Uses the rule in the body as a PUT would store it, or the namespace's
+   * rule if there is no body. A body with only {@code closed_through} checks whether the books can
+   * be closed.
    *
    * @param series the series to preview, by default an example; also accepted in the body
    * @param date the document date, such as 2026-11-30, by default today; also accepted in the body
@@ -299,9 +306,11 @@ final class NamespacesResource {
     Optional<String> through = fields.text("closed_through");
     boolean alone = fields.isEmpty();
     through.ifPresent(day -> fields.addText("closed_through", day));
+    Set<Safeguard> omitted = RuleParser.omitted(fields);
     NamespaceBody body = RuleParser.parse(name, fields);
     if (!alone) {
-      return body;
+      MergedRule merged = namespaces().merged(exchange.context(), name, body.rule(), omitted);
+      return new NamespaceBody(merged.rule(), body.neverIssued());
     }
     Listed stored = namespaces().get(exchange.context(), name, Consistency.LINEARIZABLE);
     return new NamespaceBody(stored.namespace().rule().withClosing(body.rule().closing()), false);

@@ -10,10 +10,14 @@ import io.tidemark.http.json.ApiNames;
 import io.tidemark.http.json.JsonFields;
 import io.tidemark.http.json.RecordBinder;
 import io.tidemark.http.problem.HttpProblems;
+import io.tidemark.node.namespace.Safeguard;
 import io.tidemark.node.service.request.Problem;
 import io.tidemark.node.service.request.ProblemException;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Binds a namespace's rule, whose kind decides which other fields are allowed. */
 final class RuleParser {
@@ -68,6 +72,7 @@ final class RuleParser {
     // Programs that send back a response remove only the fields that they know.
     fields.ignore("former_retention");
     fields.ignore("previous");
+    fields.ignore("kept");
     fields.forbid(
         "cycle",
         "is not supported, because a repeated value is a duplicate; use reset with a date"
@@ -83,6 +88,20 @@ final class RuleParser {
       throw invalid(name, "never_issued", onlyFor("kind sequence", kind));
     }
     return new NamespaceBody(rule, neverIssued);
+  }
+
+  /**
+   * Returns the safeguards that a rule leaves out. Null clears one, except that it never reopens
+   * closed books. Call it before {@link #parse}.
+   */
+  static Set<Safeguard> omitted(JsonFields fields) {
+    return Stream.of(Safeguard.values())
+        .filter(
+            each ->
+                each == Safeguard.CLOSED_THROUGH
+                    ? !fields.has(each.field())
+                    : fields.omits(each.field()))
+        .collect(Collectors.toUnmodifiableSet());
   }
 
   private static Kind kind(JsonFields fields) {

@@ -221,7 +221,7 @@ public final class LeaseService {
    *
    * @param holder identifies one run of a generator
    * @param bits the width of a worker number
-   * @param workers the numbers that the generator accepts; null for all
+   * @param workers the numbers that the generator accepts; null for the pool's range
    */
   public WorkerNumber claimNumber(
       RequestContext context,
@@ -231,13 +231,17 @@ public final class LeaseService {
       Duration life,
       @Nullable WorkerRange workers) {
     if (workers != null && state.featureLevel() < FeatureLevel.WORKER_RANGES) {
+      if (workers.equals(WorkerRange.orAll(null, bits))) {
+        return claimNumber(context, pool, holder, bits, life, null);
+      }
       throw ProblemException.refused(
           Problem.Code.UNKNOWN_FEATURE,
           "workers needs feature level %d; upgrade every member and finish the upgrade first"
               .formatted(FeatureLevel.WORKER_RANGES));
     }
-    WorkerRange range = WorkerRange.orAll(workers, bits);
     NamespaceKey key = new NamespaceKey(context.tenant(), pool);
+    PoolRecord stored = state.ungated().findLocal(PoolRecord.TABLE, key).orElse(null);
+    WorkerRange range = WorkerRange.orAll(PoolRecord.rangeOf(stored, workers), bits);
     if (exceedsShare(key, holder, range)) {
       throw ProblemException.refused(
           Problem.Code.LIMIT_REACHED,
@@ -255,7 +259,8 @@ public final class LeaseService {
           claimed.number(),
           Instant.ofEpochMilli(claimed.window().startMillis()),
           Instant.ofEpochMilli(claimed.window().endMillis()),
-          claimed.token());
+          claimed.token(),
+          claimed.keptWorkers());
     } catch (ProblemException e) {
       if (!e.isRefusal(Problem.Code.WORKERS_EXHAUSTED)) {
         throw e;
@@ -345,6 +350,8 @@ public final class LeaseService {
    *
    * @param notBefore the start, inclusive
    * @param notAfter the end, exclusive
+   * @param keptWorkers whether the request named no range, and the pool has one
    */
-  public record WorkerNumber(int worker, Instant notBefore, Instant notAfter, long token) {}
+  public record WorkerNumber(
+      int worker, Instant notBefore, Instant notAfter, long token, boolean keptWorkers) {}
 }

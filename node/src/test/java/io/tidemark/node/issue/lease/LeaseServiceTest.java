@@ -62,7 +62,7 @@ final class LeaseServiceTest {
                 NamespaceName name = new NamespaceName("known-" + i);
                 tables
                     .table(PoolRecord.TABLE)
-                    .put(new NamespaceKey(ACME, name), new PoolRecord(10, 0));
+                    .put(new NamespaceKey(ACME, name), new PoolRecord(10, 0, null));
               }
             });
   }
