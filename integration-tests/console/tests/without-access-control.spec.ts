@@ -16,25 +16,24 @@ import {
   settled,
   signIn,
   test,
-  visit,
 } from './support/console';
 
 test.beforeEach(() => api('PUT /v1/access', { mode: 'off' }));
 test.afterEach(() => api('PUT /v1/access', { mode: 'enforce' }));
 
-test('without access control every page opens without a key, until keys are required', async ({ page }) => {
+test('without access control the default tenant opens without a key, until keys are required', async ({ page }) => {
   await page.goto('/console');
   await expect(page.getByRole('banner')).toContainText('Not signed in');
   await expect(findings(page)).toContainText(/access control/i);
 
-  await expect(menu(page).getByRole('link')).toHaveCount(7);
+  await expect(menu(page).getByRole('link')).toHaveCount(6);
+  await expect(link(menu(page), 'Requests')).toHaveCount(0);
   for (const section of await menu(page).getByRole('link').all()) {
     await section.click();
     await settled(page);
     await expect(page.getByRole('alert')).toHaveCount(0);
   }
-  await link(page, 'Tenants').click();
-  await expect(rows(page, 'Tenants', 'outlet')).toHaveCount(1);
+  await expect(link(page, 'Tenants')).toHaveCount(0);
 
   const name = unique('open');
   await link(menu(page), 'Namespaces').click();
@@ -55,12 +54,7 @@ test('without access control every page opens without a key, until keys are requ
 
 test('changes that need a key in every mode ask for one instead of failing', async ({ page }) => {
   const changes = page.getByRole('main').getByRole('button', { name: /^(New|Rotate|Revoke|Quotas|Suspend|Delete)/ });
-  await page.goto('/console/tenants');
-  await expect(rows(page, 'Tenants', 'outlet')).toHaveCount(1);
-  await expect(button(page, 'Sign in to change tenants')).toBeVisible();
-  await expect(changes).toHaveCount(0);
-
-  await link(page, 'API keys').click();
+  await page.goto('/console/keys');
   await expect(rows(page, 'API keys')).not.toHaveCount(0);
   await expect(page.getByRole('main')).toContainText('tidemark access report');
   await expect(changes).toHaveCount(0);
@@ -72,12 +66,10 @@ test('changes that need a key in every mode ask for one instead of failing', asy
   await expect(field(dialog(page), 'Role').getByRole('option')).toHaveCount(4);
   await answer(page, 'Create key', { Description: unique('app') });
   await expect(dialog(page)).toContainText('Copy the key now');
-  await visit(page, '/tenants');
-  await expect(rows(page, 'Tenants', 'outlet')).toHaveCount(1);
-  await expect(changes).toHaveCount(0);
+  await expect(link(page, 'Tenants')).toHaveCount(0);
 });
 
-test("a reader's key is offered no change of keys, although the node reports every permission", async ({ page }) => {
+test("a reader's key is offered no change of keys, although the node reports that permission", async ({ page }) => {
   const { id, secret } = await newKey('reader');
   await page.goto(`/console/keys?search=${id}`);
   await button(page, 'Sign in').click();

@@ -43,8 +43,11 @@ export function currentTenant() {
 /**
  * @param {Permission} permission
  * @param {string} [namespace] if omitted, any namespace will do
+ * @returns {boolean}
  */
 export function can(permission, namespace) {
+  // The console uses it for the request log, which needs a key once the cluster has a root key.
+  if (permission === 'operate' && !credential.get()) return can('root');
   const patterns = grantedPatterns(permission);
   if (!patterns) return false;
   return namespace === undefined || patterns.some((each) => matches(each, namespace));

@@ -1,5 +1,7 @@
 package io.tidemark.findings;
 
+import io.tidemark.access.Permission;
+import io.tidemark.core.value.TenantId;
 import io.tidemark.http.api.cluster.Findings.Severity;
 import io.tidemark.node.operate.TenantReport;
 import io.tidemark.node.operate.TenantReport.KeyExpiry;
@@ -8,6 +10,8 @@ import io.tidemark.node.service.request.Caller;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.List;
+import java.util.function.Predicate;
 
 /** Warns of API keys that expire soon, and of quotas that are nearly used up. */
 final class TenantFindings {
@@ -21,14 +25,34 @@ final class TenantFindings {
   private TenantFindings() {}
 
   static void add(FindingList found, TenantReport report, Caller caller, Instant now) {
-    report.keys().stream()
-        .filter(key -> key.end().isBefore(now.plus(KEY_NOTICE)))
+    Predicate<TenantId> visible = tenant -> caller.maySee(tenant, Permission.MONITOR);
+    List<KeyExpiry> keys =
+        report.keys().stream().filter(key -> key.end().isBefore(now.plus(KEY_NOTICE))).toList();
+    keys.stream()
+        .filter(key -> visible.test(key.tenant()))
         .limit(FINDINGS_MAX)
         .forEach(key -> addKey(found, key, caller));
-    report.quotas().stream()
-        .filter(use -> use.share() > QUOTA_SHARE_MAX)
+    if (!keys.stream().map(KeyExpiry::tenant).allMatch(visible)) {
+      addUnnamed(found, "keys", "An API key of another tenant expires soon");
+    }
+    List<QuotaUse> quotas =
+        report.quotas().stream().filter(use -> use.share() > QUOTA_SHARE_MAX).toList();
+    quotas.stream()
+        .filter(use -> visible.test(use.tenant()))
         .limit(FINDINGS_MAX)
         .forEach(use -> addQuota(found, use, caller));
+    if (!quotas.stream().map(QuotaUse::tenant).allMatch(visible)) {
+      addUnnamed(found, "quotas", "Another tenant has nearly used up a quota");
+    }
+  }
+
+  private static void addUnnamed(FindingList found, String check, String message) {
+    found.add(
+        Severity.WARNING,
+        check,
+        null,
+        message,
+        Remedy.run("For its name, use a key with the role monitor", "tidemark cluster findings"));
   }
 
   private static void addKey(FindingList found, KeyExpiry key, Caller caller) {

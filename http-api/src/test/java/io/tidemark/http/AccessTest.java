@@ -45,7 +45,7 @@ final class AccessTest extends SharedServer {
   private static final TenantId ACME = new TenantId("acme");
 
   /** The routes that need no credential, for load balancers and root key recovery. */
-  private static final Set<String> PUBLIC_ROUTES =
+  static final Set<String> PUBLIC_ROUTES =
       Set.of(
           "GET /.well-known/jwks.json",
           "GET /docs",

@@ -102,6 +102,11 @@ public final class NamedKeys implements Admission {
   }
 
   @Override
+  public Caller forConfidential(Caller caller) {
+    return real().forConfidential(caller);
+  }
+
+  @Override
   public @Nullable Problem refusal(
       Caller caller, Permission permission, @Nullable NamespaceName namespace) {
     return real().refusal(caller, permission, namespace);

@@ -213,7 +213,10 @@ final class RealCluster implements AutoCloseable {
             .map(node -> "http://127.0.0.1:" + node.httpPort())
             .collect(Collectors.joining(","));
     Path log = commandLog(commands.incrementAndGet());
-    return RealProcess.start(log, Map.of("TIDEMARK_ENDPOINTS", endpoints), List.of(arguments));
+    return RealProcess.start(
+        log,
+        Map.of("TIDEMARK_ENDPOINTS", endpoints, "TIDEMARK_API_KEY", node(0).key()),
+        List.of(arguments));
   }
 
   /** Runs a command that must succeed, and answers what it said. */

@@ -45,6 +45,13 @@ public enum Permission {
     return scope;
   }
 
+  /**
+   * Returns whether the permission leads to other tenants' data or a secret wherever it is used.
+   */
+  public boolean isConfidential() {
+    return this == CLUSTER_AUDIT || this == BACKUP || this == ROOT;
+  }
+
   /** Returns the name used in the API and the CLI. */
   public String word() {
     return name().toLowerCase(Locale.ROOT);

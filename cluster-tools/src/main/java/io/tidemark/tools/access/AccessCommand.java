@@ -10,7 +10,7 @@ import picocli.CommandLine.Command;
     footer = {
       "",
       "Examples:",
-      "  tidemark access report  # let everybody pass, and count who could not",
+      "  tidemark access report  # count the clients that still lack a key",
       "  tidemark access enable  # from now on, a key is needed"
     },
     subcommands = {

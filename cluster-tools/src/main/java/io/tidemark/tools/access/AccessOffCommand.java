@@ -10,7 +10,7 @@ import picocli.CommandLine.Spec;
 /** Turns access control off. */
 @Command(
     name = "off",
-    description = {"Allow all requests, with or without a key."},
+    description = {"Serve the clients of tenant default without a key."},
     footer = {"", "Example:", "  tidemark access off --api-key-file root.key"})
 final class AccessOffCommand implements Callable<Integer> {
   @Spec private CommandSpec spec;

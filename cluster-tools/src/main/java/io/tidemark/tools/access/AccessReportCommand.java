@@ -10,7 +10,7 @@ import picocli.CommandLine.Spec;
 /** Allows all requests, and counts those that enforcement would deny. */
 @Command(
     name = "report",
-    description = {"Allow all requests, but count those that enforcement would deny."},
+    description = {"Like off, but count the requests that enforcement would deny."},
     footer = {"", "Example:", "  tidemark access report"})
 final class AccessReportCommand implements Callable<Integer> {
   @Spec private CommandSpec spec;

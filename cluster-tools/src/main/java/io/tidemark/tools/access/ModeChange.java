@@ -48,8 +48,8 @@ final class ModeChange {
           spec,
           Failure.of(
               ExitCode.NOT_ALLOWED,
-              "the cluster has root keys: give one with --api-key-file or TIDEMARK_API_KEY, or make"
-                  + " a new one with 'tidemark access reset'"));
+              "the cluster has or had root keys: give one with --api-key-file or TIDEMARK_API_KEY,"
+                  + " or make a new one with 'tidemark access reset'"));
     }
     return switch (NewRootKey.create(endpoints)) {
       case NewRootKey.Result.Refused(Failure failure) -> CommandOutput.fail(spec, failure);
@@ -99,9 +99,9 @@ final class ModeChange {
     return switch (mode) {
       case "enforce" -> "From now on, the cluster requires an API key or token.";
       case "report" ->
-          "All requests are allowed. 'tidemark access status' shows those that enforcement"
-              + " would deny.";
-      default -> "All requests are allowed, with or without a key.";
+          "Clients of tenant default need no key. 'tidemark access status' shows the requests that"
+              + " enforcement would deny.";
+      default -> "Clients of tenant default need no key.";
     };
   }
 

@@ -68,6 +68,11 @@ final class DebugBundleCommand implements Callable<Integer> {
                     .getErr()
                     .println(
                         "%s is left out: %s".formatted(source.name(), source.unreachableReason())));
+    if (manifest.hasRefusals()) {
+      spec.commandLine()
+          .getErr()
+          .println("some files are left out: use a key with the role operator");
+    }
     spec.commandLine().getErr().flush();
     CommandOutput.print(
         spec,

@@ -25,6 +25,12 @@ final class DebugManifest {
     return node;
   }
 
+  /** Returns whether a node refused a file for lack of a permission. */
+  boolean hasRefusals() {
+    return manifest.findValues("status").stream()
+        .anyMatch(status -> status.asInt() == 401 || status.asInt() == 403);
+  }
+
   String json() {
     return manifest.toPrettyString() + "\n";
   }

@@ -43,6 +43,16 @@ final class DebugBundleTest {
   }
 
   @Test
+  void refusedFilesAreReported() throws IOException {
+    String file = directory.resolve("bundle.tar.gz").toString();
+    try (FakeNode node = FakeNode.answering(401, "{}").first(200, CLUSTER)) {
+      CommandRun run = CommandRun.run("debug", "bundle", file, "--endpoints", node.url());
+      assertEquals(0, run.exit(), run.err());
+      assertTrue(run.err().contains("role operator"), run.err());
+    }
+  }
+
+  @Test
   void theBundleHasEachNodesFilesAndListsUnreachableNodes() throws IOException {
     Path file = directory.resolve("bundle.tar.gz");
     try (FakeNode node = FakeNode.answering(200, CLUSTER)) {

@@ -6,6 +6,7 @@ import io.micronaut.web.router.RouteMatch;
 import io.tidemark.access.Permission;
 import io.tidemark.core.value.NamespaceName;
 import io.tidemark.core.value.TenantId;
+import io.tidemark.http.annotation.Confidential;
 import io.tidemark.http.annotation.PublicRoute;
 import io.tidemark.http.annotation.RequiresPermission;
 import io.tidemark.http.capacity.WaitingRequests.Claim;
@@ -70,6 +71,10 @@ final class AuthenticationFilter {
       if (caller.grants().allow(other, namespace == null ? null : namespace.value())) {
         permission = other;
       }
+    }
+    if (permission.isConfidential()
+        || route.getAnnotationMetadata().hasAnnotation(Confidential.class)) {
+      caller = admission.forConfidential(caller);
     }
     admission.require(caller, permission, namespace);
     return exchange.withContext(new RequestContext(caller, exchange.id()));

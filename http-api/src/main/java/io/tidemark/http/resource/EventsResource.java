@@ -198,8 +198,8 @@ final class EventsResource {
   @Cost(Cost.Size.SMALL)
   @RequiresPermission(Permission.AUDIT)
   @Errors(Code.PERSON_NOT_FOUND)
-  Person getPerson(@PathVariable String name) {
-    return new Person(name, events().person(name));
+  Person getPerson(Exchange exchange, @PathVariable String name) {
+    return new Person(name, events().person(exchange.context().caller(), name));
   }
 
   /**

@@ -22,6 +22,7 @@ import io.tidemark.http.problem.HttpProblems;
 import io.tidemark.layout.CopiedText;
 import io.tidemark.node.operate.search.SearchService;
 import io.tidemark.node.register.event.EventService;
+import io.tidemark.node.service.Admission;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -40,9 +41,11 @@ final class SearchResource {
   private static final int REQUESTS_MAX = 10;
 
   private final Services services;
+  private final Admission admission;
 
-  SearchResource(Services services) {
+  SearchResource(Services services, Admission admission) {
     this.services = services;
+    this.admission = admission;
   }
 
   /**
@@ -67,7 +70,8 @@ final class SearchResource {
     Optional<NamespaceName> only = Requests.namespace("namespace", namespace);
     SearchService.Found found = services.open().search().find(exchange.context(), q, only);
     List<SearchMatch> matches = new ArrayList<>();
-    if (only.isEmpty() && exchange.context().caller().may(Permission.OPERATE, null)) {
+    if (only.isEmpty()
+        && admission.forConfidential(exchange.context().caller()).may(Permission.OPERATE, null)) {
       List<String> forms = CopiedText.forms(q);
       RecentRequests.PROCESS
           .latest(request -> forms.contains(request.id()), REQUESTS_MAX)

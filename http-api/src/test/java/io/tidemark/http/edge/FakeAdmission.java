@@ -72,6 +72,11 @@ public final class FakeAdmission implements Admission {
   }
 
   @Override
+  public Caller forConfidential(Caller caller) {
+    return caller;
+  }
+
+  @Override
   public @Nullable Problem refusal(
       Caller caller, Permission permission, @Nullable NamespaceName namespace) {
     if (caller.may(permission, namespace)) {

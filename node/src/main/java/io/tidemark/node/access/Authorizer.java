@@ -3,6 +3,7 @@ package io.tidemark.node.access;
 import io.tidemark.access.AccessKeyId;
 import io.tidemark.access.AccessMode;
 import io.tidemark.access.Permission;
+import io.tidemark.core.access.AccessRecord;
 import io.tidemark.core.access.ApiKeyRecord;
 import io.tidemark.core.access.TenantRecord;
 import io.tidemark.core.value.NamespaceName;
@@ -191,6 +192,11 @@ public final class Authorizer implements Admission {
   private IdQuota quotaIn(TenantRecord tenant, Caller root) {
     ApiKeyRecord key = root.principal().key().map(state::key).orElse(null);
     return key == null ? allowances.of(tenant) : allowances.of(key, tenant);
+  }
+
+  @Override
+  public Caller forConfidential(Caller caller) {
+    return state.access().equals(AccessRecord.OPEN) ? caller : caller.enforced();
   }
 
   @Override

@@ -47,6 +47,12 @@ public final class StartupAuthorizer implements Admission {
   }
 
   @Override
+  public Caller forConfidential(Caller caller) {
+    Authorizer open = authorizer.get();
+    return open == null ? caller : open.forConfidential(caller);
+  }
+
+  @Override
   public @Nullable Problem refusal(
       Caller caller, Permission permission, @Nullable NamespaceName namespace) {
     Authorizer open = authorizer.get();

@@ -33,6 +33,12 @@ public interface Admission {
   Result<Caller> switchTenant(Caller caller, TenantId tenant);
 
   /**
+   * Returns the caller as it is judged for other tenants' data and for secrets. These can exist
+   * once the cluster has had a root key, and then only the caller's grants count, in every mode.
+   */
+  Caller forConfidential(Caller caller);
+
+  /**
    * Returns why the caller may not perform an operation, or null if it may.
    *
    * @param namespace the affected namespace; null if there is none, or if any namespace that the

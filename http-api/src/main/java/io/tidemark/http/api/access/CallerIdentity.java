@@ -6,6 +6,7 @@ import io.tidemark.access.AccessMode;
 import io.tidemark.access.Grants;
 import io.tidemark.access.NamePattern;
 import io.tidemark.access.Permission;
+import io.tidemark.node.service.Admission;
 import io.tidemark.node.service.request.Caller;
 import java.util.List;
 import java.util.stream.Stream;
@@ -23,7 +24,8 @@ import org.jspecify.annotations.Nullable;
  * @param root whether the credential has the root role, which other tenants and changes to
  *     destinations need in every access mode
  * @param permissions what the caller may do; in tenant {@code default}, everything unless access is
- *     enforced
+ *     enforced. Once a root key exists, {@code root}, {@code backup} and {@code cluster_audit} must
+ *     be granted
  */
 public record CallerIdentity(
     @Nullable String principal,
@@ -45,23 +47,27 @@ public record CallerIdentity(
       @Schema(oneOf = Permission.class) String permission, List<String> namespaces) {}
 
   /** Converts an authenticated caller. */
-  public static CallerIdentity of(Caller caller, @Nullable String name, AccessMode mode) {
-    Grants effective = caller.open() ? Grants.ROOT : caller.grants();
+  public static CallerIdentity of(Caller caller, @Nullable String name, Admission admission) {
+    Caller confidential = admission.forConfidential(caller);
     return new CallerIdentity(
         caller.isAnonymous() ? null : caller.principal().text(),
         name,
         caller.tenant().value(),
-        mode.word(),
+        admission.mode().word(),
         caller.grants().isRoot(),
         Stream.of(Permission.values())
             .filter(each -> each != Permission.KEYS || !caller.temporary())
-            .map(each -> new HeldPermission(each.word(), patterns(effective, each)))
+            .map(
+                each ->
+                    new HeldPermission(
+                        each.word(), patterns(each.isConfidential() ? confidential : caller, each)))
             .filter(held -> !held.namespaces().isEmpty())
             .toList());
   }
 
   /** Returns the patterns on which a permission is granted, without those that others cover. */
-  private static List<String> patterns(Grants grants, Permission permission) {
+  private static List<String> patterns(Caller caller, Permission permission) {
+    Grants grants = caller.open() ? Grants.ROOT : caller.grants();
     List<NamePattern> all =
         grants.list().stream()
             .filter(grant -> grant.allows(permission, null))

@@ -60,6 +60,6 @@ final class CallerResource {
     }
     String principal = caller.principal().text();
     String name = open.access().names(caller, List.of(principal)).get(principal);
-    return CallerIdentity.of(caller, name, admission.mode());
+    return CallerIdentity.of(caller, name, admission);
   }
 }

@@ -9,6 +9,7 @@ import io.swagger.v3.oas.annotations.media.Schema;
 import io.swagger.v3.oas.annotations.responses.ApiResponse;
 import io.swagger.v3.oas.annotations.tags.Tag;
 import io.tidemark.access.Permission;
+import io.tidemark.http.annotation.Confidential;
 import io.tidemark.http.annotation.Cost;
 import io.tidemark.http.annotation.RequiresPermission;
 import io.tidemark.http.api.cluster.Configuration;
@@ -18,6 +19,7 @@ import java.util.List;
 
 /** {@code GET /v1/cluster/debug/...}: troubleshooting information about this process. */
 @Controller(value = "/v1/cluster/debug", consumes = MediaType.ALL, produces = MediaType.ALL)
+@Confidential
 @Tag(name = "Node")
 final class DebugResource {
 

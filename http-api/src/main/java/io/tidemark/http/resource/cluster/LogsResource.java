@@ -10,6 +10,7 @@ import io.swagger.v3.oas.annotations.media.Schema;
 import io.swagger.v3.oas.annotations.responses.ApiResponse;
 import io.swagger.v3.oas.annotations.tags.Tag;
 import io.tidemark.access.Permission;
+import io.tidemark.http.annotation.Confidential;
 import io.tidemark.http.annotation.Cost;
 import io.tidemark.http.annotation.RequiresPermission;
 import io.tidemark.http.api.cluster.LoggedRequest;
@@ -32,6 +33,7 @@ import org.jspecify.annotations.Nullable;
 
 /** {@code GET /logs}: this node's recent requests, as HTML or newline-delimited JSON. */
 @Controller(consumes = MediaType.ALL, produces = MediaType.ALL)
+@Confidential
 @Tag(name = "Node")
 final class LogsResource {
 

@@ -16,6 +16,7 @@ import io.swagger.v3.oas.annotations.responses.ApiResponse;
 import io.swagger.v3.oas.annotations.tags.Tag;
 import io.tidemark.access.Permission;
 import io.tidemark.core.value.NodeName;
+import io.tidemark.http.annotation.Confidential;
 import io.tidemark.http.annotation.Cost;
 import io.tidemark.http.annotation.Errors;
 import io.tidemark.http.annotation.RequiresPermission;
@@ -35,6 +36,7 @@ import org.jspecify.annotations.Nullable;
 
 /** {@code /v1/cluster/members}: membership changes. Every change is idempotent. */
 @Controller(value = "/v1/cluster/members", consumes = MediaType.ALL, produces = MediaType.ALL)
+@Confidential // A member receives the whole state. Rejoining one begins with its removal.
 @Tag(name = "Cluster")
 @ApiResponse(
     responseCode = "200",

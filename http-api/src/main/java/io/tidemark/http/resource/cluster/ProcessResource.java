@@ -10,11 +10,14 @@ import io.swagger.v3.oas.annotations.media.Schema;
 import io.swagger.v3.oas.annotations.responses.ApiResponse;
 import io.swagger.v3.oas.annotations.tags.Tag;
 import io.tidemark.access.Permission;
+import io.tidemark.core.value.TenantId;
 import io.tidemark.http.annotation.Cost;
 import io.tidemark.http.annotation.RequiresPermission;
 import io.tidemark.http.api.cluster.Version;
 import io.tidemark.http.edge.Exchange;
 import io.tidemark.http.edge.ResponseFactory;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /** {@code GET /metrics} and {@code GET /version}, which work regardless of the cluster's state. */
 @Controller(consumes = MediaType.ALL, produces = MediaType.ALL)
@@ -23,6 +26,10 @@ final class ProcessResource {
 
   /** The Prometheus text format, which every scraper reads. */
   private static final String EXPOSITION = "text/plain; version=0.0.4; charset=utf-8";
+
+  /** Values that begin with an underscore are not tenants. */
+  private static final Pattern OTHER_TENANT =
+      Pattern.compile("[{,]tenant=\"(?!_|%s\")".formatted(TenantId.DEFAULT));
 
   private final PrometheusMeterRegistry registry;
   private final Release release;
@@ -34,7 +41,7 @@ final class ProcessResource {
     this.responses = responses;
   }
 
-  /** Get Prometheus metrics. */
+  /** Get Prometheus metrics. Without a key, the series of other tenants are omitted. */
   @Get("/metrics")
   @Cost(Cost.Size.SMALL)
   @RequiresPermission(Permission.MONITOR)
@@ -42,7 +49,16 @@ final class ProcessResource {
       responseCode = "200",
       content = @Content(mediaType = ResponseFactory.PLAIN, schema = @Schema(type = "string")))
   HttpResponse<?> getMetrics(Exchange exchange) {
-    return responses.text(exchange, EXPOSITION, registry.scrape(EXPOSITION));
+    String all = registry.scrape(EXPOSITION);
+    boolean granted = exchange.context().caller().grants().allow(Permission.MONITOR, null);
+    return responses.text(exchange, EXPOSITION, granted ? all : withoutOtherTenants(all));
+  }
+
+  private static String withoutOtherTenants(String metrics) {
+    return metrics
+        .lines()
+        .filter(OTHER_TENANT.asPredicate().negate())
+        .collect(Collectors.joining("\n", "", "\n"));
   }
 
   /** Get the node's version. */

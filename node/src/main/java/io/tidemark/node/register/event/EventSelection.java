@@ -1,5 +1,6 @@
 package io.tidemark.node.register.event;
 
+import io.tidemark.access.Permission;
 import io.tidemark.core.access.TenantRecord;
 import io.tidemark.core.event.EventRecord;
 import io.tidemark.core.event.PersonRecord;
@@ -80,12 +81,19 @@ public final class EventSelection {
     return view.table(PersonRecord.TABLE).get(pseudonym) == null ? principal : pseudonym;
   }
 
-  /** Returns whether an event belongs to the caller's own tenant. */
+  /** Returns whether an event belongs to the caller's own tenant, and the caller may see it. */
   public boolean isOfTenant(EventRecord event) {
     return event.tenant().equals(caller.tenant())
+        && (caller.grants().allow(Permission.AUDIT, null) || !isAboutOtherTenants(event))
         && event.timeMillis() >= tenantCreatedMillis
         && (tenantFirstEvent == 0
             || EventService.numberOf(EventLines.value(event, "id")) >= tenantFirstEvent);
+  }
+
+  /** The default tenant records how all are managed, which open access must not reveal. */
+  private static boolean isAboutOtherTenants(EventRecord event) {
+    String action = EventLines.value(event, "action");
+    return action.startsWith("tenant.") || action.startsWith("token_issuer.");
   }
 
   private boolean selects(EventRecord event) {

@@ -1,5 +1,6 @@
 package io.tidemark.node.register.event;
 
+import io.tidemark.access.Permission;
 import io.tidemark.core.event.EventChain;
 import io.tidemark.core.event.EventCommand;
 import io.tidemark.core.event.EventOutcome;
@@ -11,6 +12,7 @@ import io.tidemark.node.log.ClientCommands;
 import io.tidemark.node.log.ClusterState;
 import io.tidemark.node.log.EventLines;
 import io.tidemark.node.log.TenantCheck;
+import io.tidemark.node.service.request.Caller;
 import io.tidemark.node.service.request.Problem;
 import io.tidemark.node.service.request.ProblemException;
 import io.tidemark.node.service.request.RequestContext;
@@ -221,13 +223,14 @@ public final class EventService {
    *
    * @return the principal, as it appears in a node's log
    */
-  public String person(String name) {
+  public String person(Caller caller, String name) {
     return state
         .read(
             view ->
                 PersonRecord.isName(name)
                     ? Optional.ofNullable(view.table(PersonRecord.TABLE).get(name))
                     : Optional.<PersonRecord>empty())
+        .filter(person -> caller.maySee(person.tenant(), Permission.AUDIT))
         .map(PersonRecord::principal)
         .orElseThrow(
             () ->

@@ -101,6 +101,16 @@ public record Caller(
     return open || transaction.isWithin(grants.namespaces(anyOf));
   }
 
+  /**
+   * Returns whether the caller may be shown something of a tenant. For another one than its own,
+   * the permission must be granted, in every access mode.
+   *
+   * @param owner null if there are several
+   */
+  public boolean maySee(@Nullable TenantId owner, Permission permission) {
+    return tenant.equals(owner) || grants.allow(permission, null);
+  }
+
   /** Returns whether the caller may be shown the IDs of a namespace. */
   public boolean mayReadOrIssue(NamespaceName namespace) {
     return may(Permission.READ, namespace) || may(Permission.ISSUE, namespace);

@@ -171,9 +171,10 @@ final class EventServiceTest {
         () ->
             new ClientCommands(node.proposer, node.leaderTracker)
                 .proposeWithoutRetry(ann, new EventCommand.RecordBackup(), Outcome.class));
-    assertEquals(ann.principal(), granted(() -> service.person(name)));
+    assertEquals(ann.principal(), granted(() -> service.person(Caller.ANYONE, name)));
     service.erase(CONTEXT, name);
-    assertEquals(Problem.Code.PERSON_NOT_FOUND, problemOf(() -> service.person(name)).code());
+    assertEquals(
+        Problem.Code.PERSON_NOT_FOUND, problemOf(() -> service.person(Caller.ANYONE, name)).code());
   }
 
   @Test
