@@ -20,6 +20,8 @@ enum Model {
   TRANSACTIONS("Transactions", "Transactions.cfg", 1_000),
   /** Issuers' leases and polls, and when a changed rule is in force on them. */
   ISSUERS("Issuers", "Issuers.cfg", 10_000),
+  /** Elections while the members change, and a node returns without its disk. */
+  VOTES("Votes", "Votes.cfg", 100_000),
   /** Three leaders of one cluster that compete for segment numbers. */
   ARCHIVE_LEADERS("Archive", "ArchiveLeaders.cfg", 1_000),
   /** A cluster and a copy of its disks, which share an archive. */
