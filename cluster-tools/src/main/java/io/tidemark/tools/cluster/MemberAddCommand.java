@@ -18,7 +18,7 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "add",
     description = {
-      "Add a node. Prints how to start it, waits until it has caught up as a listener,"
+      "Add a node. Prints how to start it, waits until it has caught up,"
           + " then makes it a voter. Several nodes are added one at a time.",
       "Safe to rerun: it resumes where it stopped."
     },

@@ -5,6 +5,7 @@ import io.tidemark.tools.client.ClientOptions;
 import io.tidemark.tools.cluster.MemberSteps.Ended;
 import io.tidemark.tools.output.CommandOutput;
 import io.tidemark.tools.output.ConfirmationPrompt;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -20,7 +21,8 @@ import picocli.CommandLine.Spec;
     description = {
       "Replace a voter with another node. Start the new node as for 'member add',"
           + " unless it is already a listener. Once it has caught up, it becomes a voter, and"
-          + " then the old one is removed."
+          + " then the old one is removed.",
+      "Safe to rerun: it resumes where it stopped."
     },
     footer = {
       "",
@@ -57,22 +59,31 @@ final class MemberReplaceCommand implements Callable<Integer> {
     if (roster == null) {
       return ExitCode.UNREACHABLE.code();
     }
-    String where = address;
-    boolean isMember = roster.member(by).isPresent();
-    if (!isMember && where == null) {
+    Optional<ClusterRoster.Entry> member = roster.member(by);
+    // With the address, the leader finishes a replacement whose new node is a voter already.
+    String where =
+        address != null ? address : member.map(ClusterRoster.Entry::raftAddress).orElse(null);
+    if (where == null) {
       throw new ParameterException(
           spec.commandLine(),
           "%s is not a member yet; say where it is: tidemark member replace %s %s HOST:PORT"
               .formatted(by, old, by));
     }
+    boolean onlyRemoves =
+        member.filter(entry -> entry.role().equals("voter")).isPresent()
+            && roster.member(old).isPresent();
+    if (onlyRemoves) {
+      CommandOutput.print(
+          spec, "%s is a voter already, so this only removes %s".formatted(by, old));
+    }
     if (!consent.confirm(
         "%s will stop, and can't come back with its data directory.".formatted(old), old)) {
       return ExitCode.FAILED.code();
     }
-    if (!isMember && where != null && roster.member(old).isPresent()) {
+    if (member.isEmpty() && roster.member(old).isPresent()) {
       CommandOutput.print(spec, StartInstructions.of(roster, by, where));
     }
-    return switch (steps.replace(old, by, isMember ? null : where, roster.configurationIndex())) {
+    return switch (steps.replace(old, by, where, roster.configurationIndex())) {
       case Ended.Failed(int exitCode) -> exitCode;
       case Ended.Done ignored -> {
         CommandOutput.print(spec, "%s is a voter, and %s is removed".formatted(by, old));

@@ -158,10 +158,7 @@ final class MemberSteps {
     return listener ? "listener" : "voter";
   }
 
-  /**
-   * @param address the new node's Raft address; null if it is already a listener
-   */
-  Ended replace(String name, String by, @Nullable String address, long expectedIndex) {
+  Ended replace(String name, String by, String address, long expectedIndex) {
     return send(MemberCalls.replace(name, by, address, expectedIndex));
   }
 

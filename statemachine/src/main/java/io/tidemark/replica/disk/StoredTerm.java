@@ -1,5 +1,6 @@
 package io.tidemark.replica.disk;
 
+import io.tidemark.files.DurableFiles;
 import java.io.IOException;
 import java.io.Reader;
 import java.nio.charset.StandardCharsets;
@@ -23,6 +24,13 @@ public final class StoredTerm {
   static byte[] encode(RaftStorageMetadata vote) {
     String values = "\nterm=" + vote.getTerm() + "\nvotedFor=" + vote.getVotedFor() + "\n";
     return ("#".repeat(FILE_BYTES - values.length()) + values).getBytes(StandardCharsets.US_ASCII);
+  }
+
+  /** Durably raises the term, unless it is as high already. Ratis must not be running. */
+  public static void raise(Path meta, long term) throws IOException {
+    if (require(meta, 0) < term) {
+      DurableFiles.replace(meta, encode(RaftStorageMetadata.valueOf(term, null)));
+    }
   }
 
   /**

@@ -54,7 +54,8 @@ public final class GuardedGrpc implements RpcType {
     return new GrpcFactory(parameters) {
       @Override
       public GrpcServices newRaftServerRpc(RaftServer server) {
-        AcknowledgementGuard guard = newGuard(server);
+        Member member = new Member(server, Admission.of(parameters));
+        AcknowledgementGuard guard = newGuard(member);
         return PeerRoutes.wrap(
             server, super.newRaftServerRpc(guard(server, guard)), guard, parameters);
       }
@@ -68,9 +69,9 @@ public final class GuardedGrpc implements RpcType {
     };
   }
 
-  private static AcknowledgementGuard newGuard(RaftServer server) {
+  private static AcknowledgementGuard newGuard(Member member) {
     return new AcknowledgementGuard(
-        new Member(server),
+        member,
         CompletableFuture.delayedExecutor(POLL_MILLIS, TimeUnit.MILLISECONDS),
         WAIT_MILLIS_MAX);
   }
@@ -186,19 +187,30 @@ public final class GuardedGrpc implements RpcType {
     return server.getDivision(ProtoUtils.toRaftGroupId(request.getRaftGroupId()));
   }
 
-  private record Member(RaftServer server) implements AcknowledgementGuard.Member {
+  private record Member(RaftServer server, Admission admission, VoteRule votes)
+      implements AcknowledgementGuard.Member {
+
+    Member(RaftServer server, Admission admission) {
+      this(server, admission, new VoteRule(admission));
+    }
 
     @Override
     public CompletableFuture<AppendEntriesReplyProto> append(AppendEntriesRequestProto request)
         throws IOException {
       RaftServer.Division division = division(server, request.getServerRequest());
       ListenerPromotion.prepare(division);
-      return LoggedConfigurations.append(server, division, request);
+      if (request.getLeaderTerm() >= division.getInfo().getCurrentTerm()) {
+        votes.heardFromLeader();
+      }
+      CompletableFuture<AppendEntriesReplyProto> reply =
+          LoggedConfigurations.append(server, division, request);
+      ElectionRole.update(division, admission);
+      return reply;
     }
 
     @Override
     public RequestVoteReplyProto vote(RequestVoteRequestProto request) throws IOException {
-      return server.requestVote(request);
+      return votes.vote(division(server, request.getServerRequest()), request);
     }
 
     @Override

@@ -46,11 +46,7 @@ final class LoggedConfigurations {
     for (long index = firstIndex; index < log.getNextIndex(); index++) {
       LogEntryProto entry = log.get(index);
       if (entry != null && entry.hasConfigurationEntry()) {
-        try {
-          RatisInternals.SET_CONFIGURATION.invoke(state, entry);
-        } catch (ReflectiveOperationException e) {
-          throw new IOException(e);
-        }
+        RatisInternals.call(RatisInternals.SET_CONFIGURATION, state, entry);
       }
     }
   }

@@ -5,6 +5,7 @@ import io.tidemark.replica.transfer.FollowerCatchUp;
 import java.io.IOException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.apache.ratis.grpc.server.GrpcLogAppender;
 import org.apache.ratis.grpc.server.GrpcServicesImpl;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
@@ -33,6 +34,7 @@ import org.jspecify.annotations.Nullable;
  *   <li>It sends nothing once the leader has resigned; see {@link LeadershipControl}.
  *   <li>It reconnects if entries stall while heartbeats continue; see {@link AppendStreams}.
  *   <li>Its heartbeats are frequent enough to keep the follower's clock reading recent.
+ *   <li>It ends the staging of a member, so that a failed addition doesn't cut that member off.
  * </ol>
  */
 final class PacedAppender extends GrpcLogAppender {
@@ -75,6 +77,8 @@ final class PacedAppender extends GrpcLogAppender {
 
   /** Whether this appender has fallen silent, so that Ratis aborts a join that has stalled. */
   private volatile boolean abandoned;
+
+  private final AtomicBoolean stagingEnded = new AtomicBoolean();
 
   PacedAppender(RaftServer.Division server, LeaderState leader, FollowerInfo follower) {
     super(server, leader, follower);
@@ -139,6 +143,7 @@ final class PacedAppender extends GrpcLogAppender {
 
   @Override
   public @Nullable SnapshotInfo shouldInstallSnapshot() {
+    endStagingOfMember();
     long silentMillis = getFollower().getLastRpcResponseTime().elapsedTimeMs();
     if ((abandoned || silentMillis > JOIN_SILENCE_MILLIS_MAX) && isJoining()) {
       // Ratis only checks a join for its timeout after this call, or while nothing is committed.
@@ -156,6 +161,24 @@ final class PacedAppender extends GrpcLogAppender {
     SnapshotInfo snapshot = isSilent() ? null : catchUp.snapshotToSend(newest, responsive);
     waiting = snapshot == null;
     return snapshot;
+  }
+
+  /**
+   * Ratis regards a new listener, and any member whose appender it has restarted, as still joining.
+   * It would make the next addition wait for them, and stop their appenders if that fails.
+   */
+  private void endStagingOfMember() {
+    if (getLeaderState().isFollowerBootstrapping(getFollower())
+        && !isJoining()
+        && stagingEnded.compareAndSet(false, true)) {
+      // Ratis checks the staging under this lock, and may hold it while it waits for the appender.
+      Thread.startVirtualThread(
+          () -> {
+            synchronized (getServer()) {
+              RatisInternals.write(RatisInternals.FOLLOWER_CAUGHT_UP, getFollower(), true);
+            }
+          });
+    }
   }
 
   boolean needsSnapshot() {

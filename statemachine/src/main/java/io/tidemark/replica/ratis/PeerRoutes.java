@@ -182,7 +182,13 @@ public final class PeerRoutes implements InvocationHandler {
     ByteString voter = header.getReplyId();
     routeTo(voter);
     resetConnectBackoff(RaftPeerId.valueOf(voter));
-    return services.requestVote(request);
+    RequestVoteReplyProto reply = services.requestVote(request);
+    // A leader tells a candidate that it doesn't know to stop. But it may add this one again.
+    RaftServer.Division division =
+        server.getDivision(ProtoUtils.toRaftGroupId(header.getRaftGroupId()));
+    return ElectionRole.isBeingAdded(division.getRaftConf(), server.getId())
+        ? reply.toBuilder().setShouldShutdown(false).build()
+        : reply;
   }
 
   /**

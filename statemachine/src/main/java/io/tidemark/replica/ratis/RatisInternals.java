@@ -1,13 +1,22 @@
 package io.tidemark.replica.ratis;
 
+import java.io.IOException;
 import java.lang.reflect.Field;
+import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
+import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
+import org.apache.ratis.protocol.RaftPeerId;
+import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.thirdparty.io.grpc.ManagedChannel;
+import org.apache.ratis.util.LifeCycle;
 import org.apache.ratis.util.TimeDuration;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Every member of Ratis that is reached by reflection. All are resolved together, so a version of
@@ -26,6 +35,10 @@ final class RatisInternals {
       field("server.impl.RaftServerImpl", "state", type("server.impl.ServerState"));
   static final Field DIVISION_ROLE =
       field("server.impl.RaftServerImpl", "role", type("server.impl.RoleInfo"));
+  static final Field DIVISION_LIFE_CYCLE =
+      field("server.impl.RaftServerImpl", "lifeCycle", LifeCycle.class);
+  private static final Field DIVISION_STARTED =
+      field("server.impl.RaftServerImpl", "startComplete", AtomicBoolean.class);
   static final Field ROLE_TIMER =
       field("server.impl.RoleInfo", "followerState", AtomicReference.class);
   static final Field TIMER_STOPPED =
@@ -40,6 +53,8 @@ final class RatisInternals {
   static final Field VOTE_PHASE =
       field(
           "server.impl.LeaderElection$Phase", "ELECTION", type("server.impl.LeaderElection$Phase"));
+  static final Field FOLLOWER_CAUGHT_UP =
+      field("server.impl.FollowerInfoImpl", "caughtUp", boolean.class);
   static final Field PROXIES_PEERS = field("util.PeerProxyMap", "peers", Map.class);
   static final Field PROXIES_RESET_LOCK = field("util.PeerProxyMap", "resetLock", Object.class);
   static final Field HEARTBEAT_CHANNEL =
@@ -55,6 +70,35 @@ final class RatisInternals {
           boolean.class);
   static final Method SET_CONFIGURATION =
       method("server.impl.ServerState", "setRaftConf", boolean.class, LogEntryProto.class);
+  static final Method LAST_ENTRY =
+      method("server.impl.ServerState", "getLastEntry", TermIndex.class);
+  static final Method VOTED_FOR =
+      method("server.impl.ServerState", "getVotedFor", RaftPeerId.class);
+  static final Method GRANT_VOTE =
+      method("server.impl.ServerState", "grantVote", void.class, RaftPeerId.class);
+  static final Method PERSIST_VOTE =
+      method("server.impl.ServerState", "persistMetadata", void.class);
+  static final Method CHANGE_TO_FOLLOWER =
+      method(
+          "server.impl.RaftServerImpl",
+          "changeToFollower",
+          CompletableFuture.class,
+          long.class,
+          boolean.class,
+          boolean.class,
+          Object.class,
+          AtomicBoolean.class);
+  static final Method SET_ROLE =
+      method("server.impl.RaftServerImpl", "setRole", void.class, RaftPeerRole.class, Object.class);
+  static final Method START_TIMER =
+      method(
+          "server.impl.RoleInfo",
+          "startFollowerState",
+          void.class,
+          type("server.impl.RaftServerImpl"),
+          Object.class);
+  static final Method STOP_TIMER =
+      method("server.impl.RoleInfo", "shutdownFollowerState", CompletableFuture.class);
   static final Method RESET_CONNECT_BACKOFF =
       method("grpc.server.GrpcServerProtocolClient", "resetConnectBackoff", void.class);
   static final Method INIT_ELECTION =
@@ -90,6 +134,28 @@ final class RatisInternals {
     } catch (IllegalAccessException e) {
       throw new LinkageError("can't write " + field, e);
     }
+  }
+
+  /** Calls a method, and throws what it throws. */
+  static @Nullable Object call(Method method, Object owner, Object... arguments)
+      throws IOException {
+    try {
+      return method.invoke(owner, arguments);
+    } catch (IllegalAccessException e) {
+      throw new LinkageError("can't call " + method, e);
+    } catch (InvocationTargetException e) {
+      switch (e.getCause()) {
+        case IOException cause -> throw cause;
+        case RuntimeException cause -> throw cause;
+        case Error cause -> throw cause;
+        case null, default -> throw new IOException(e);
+      }
+    }
+  }
+
+  /** Returns whether the division has read its log, term and vote. */
+  static boolean hasStarted(RaftServer.Division division) {
+    return ((AtomicBoolean) read(DIVISION_STARTED, division)).get();
   }
 
   /** Returns whether a frame is in the method that loads an installed snapshot. */

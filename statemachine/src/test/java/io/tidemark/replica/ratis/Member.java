@@ -21,6 +21,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import org.apache.ratis.conf.Parameters;
 import org.apache.ratis.conf.RaftProperties;
 import org.apache.ratis.grpc.GrpcConfigKeys;
 import org.apache.ratis.protocol.RaftGroup;
@@ -54,6 +55,7 @@ public final class Member implements AutoCloseable {
   private Consumer<RaftProperties> changes = properties -> {};
   private StoreFactory stores = directory -> new MemoryStore();
   private volatile List<MasterKey> masterKeys = List.of();
+  private Admission admission = Admission.NONE;
   private RecordingFaults faults = new RecordingFaults();
   private RecordingListener listener = new RecordingListener();
   private @Nullable ReplicaStateMachine machine;
@@ -101,6 +103,10 @@ public final class Member implements AutoCloseable {
     changes = changing;
   }
 
+  void useAdmission(Admission admitted) {
+    admission = admitted;
+  }
+
   public void useKeys(MasterKey... keys) {
     masterKeys = List.of(keys);
   }
@@ -131,15 +137,19 @@ public final class Member implements AutoCloseable {
     changes.accept(properties);
     GrpcConfigKeys.Server.setHost(properties, "127.0.0.1");
     GrpcConfigKeys.Server.setPort(properties, TestCluster.portOf(peer));
+    Parameters parameters = new Parameters();
+    admission.addTo(parameters);
     server =
         RaftServer.newBuilder()
             .setServerId(peer.getId())
             .setGroup(group)
             .setStateMachineRegistry(id -> machine)
             .setProperties(properties)
+            .setParameters(parameters)
             .setOption(RaftStorage.StartupOption.RECOVER)
             .build();
     server.start();
+    ElectionRole.update(server.getDivision(group.getGroupId()), admission);
   }
 
   /** Shuts down gracefully. */

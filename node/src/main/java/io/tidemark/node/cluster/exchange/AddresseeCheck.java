@@ -65,6 +65,7 @@ final class AddresseeCheck implements ServerInterceptor {
       public void onMessage(Q request) {
         if (request instanceof Probe.Request(String caller, _, _)) {
           reportIfForeign(call, named, caller, MemberCall.Kind.PROBE);
+          identity.recordCaller(named, caller, headers);
         }
         super.onMessage(request);
       }

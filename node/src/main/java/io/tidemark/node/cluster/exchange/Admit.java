@@ -23,6 +23,7 @@ public final class Admit {
    * @param listeners the non-voting members
    * @param membersIndex the log index of the configuration that does not contain the node
    * @param listener whether the node joins as a non-voting member
+   * @param term the leader's term; 0 from release 1.3.0
    */
   public record Request(
       String clusterId,
@@ -30,7 +31,8 @@ public final class Admit {
       SortedMap<String, String> members,
       SortedSet<String> listeners,
       long membersIndex,
-      boolean listener) {
+      boolean listener,
+      long term) {
 
     public Request {
       members = new TreeMap<>(members);

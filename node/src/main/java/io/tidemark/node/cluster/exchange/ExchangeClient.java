@@ -192,6 +192,7 @@ public final class ExchangeClient implements AutoCloseable {
       ClientCall<Q, A> call = newCall(method);
       Metadata headers = new Metadata();
       headers.put(PeerId.ADDRESSEE, addressee);
+      identity.introduce(headers);
       call.start(new Receiver<>(call, response), headers);
       call.request(1);
       call.sendMessage(request);

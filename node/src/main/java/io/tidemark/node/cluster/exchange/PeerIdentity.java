@@ -1,9 +1,12 @@
 package io.tidemark.node.cluster.exchange;
 
 import io.tidemark.core.value.NodeName;
+import io.tidemark.node.config.HostPort;
 import java.time.InstantSource;
 import java.util.Map;
 import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -38,16 +41,24 @@ public final class PeerIdentity {
 
   private static final int LOGGED_MISMATCHES_MAX = 256;
 
+  /** More than a cluster has members. */
+  private static final int CALLERS_MAX = 32;
+
   private static final long RECONNECT_INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(1);
 
   private static final Metadata.Key<String> STARTED_AT =
       Metadata.Key.of("tidemark-started-at-index", Metadata.ASCII_STRING_MARSHALLER);
+
+  private static final Metadata.Key<String> CALLER_ADDRESS =
+      Metadata.Key.of("tidemark-caller-address", Metadata.ASCII_STRING_MARSHALLER);
 
   private final HeartbeatClocks clocks;
   private final Runnable mismatchCounter;
   private final Map<Object, Long> reconnectedNanos = new ConcurrentHashMap<>();
   private final Set<String> logged = ConcurrentHashMap.newKeySet();
   private volatile Consumer<MemberCall> callListener = _ -> {};
+  private final Map<NodeName, HostPort> callers = new ConcurrentHashMap<>();
+  private volatile @Nullable HostPort address;
   private volatile PeerId self;
   private volatile @Nullable Raft raft;
 
@@ -83,6 +94,41 @@ public final class PeerIdentity {
   /** Sets this node's cluster, once that is final. Until then only names are compared. */
   public void setCluster(String clusterId) {
     self = new PeerId(self.node(), clusterId);
+  }
+
+  /** Sets the address at which the members reach this node. Its requests carry it. */
+  public void setAddress(HostPort own) {
+    address = own;
+  }
+
+  /**
+   * Returns the nodes that have probed this node as a member of their cluster, and where they are.
+   */
+  public SortedMap<NodeName, HostPort> callers() {
+    return new TreeMap<>(callers);
+  }
+
+  /** Adds this node's address to the headers of a request. */
+  void introduce(Metadata headers) {
+    HostPort own = address;
+    if (own != null) {
+      headers.put(CALLER_ADDRESS, own.toString());
+    }
+  }
+
+  void recordCaller(PeerId addressee, String caller, Metadata headers) {
+    String at = headers.get(CALLER_ADDRESS);
+    if (at == null
+        || addressee.clusterId() == null
+        || !addressee.equals(self)
+        || callers.size() >= CALLERS_MAX) {
+      return;
+    }
+    try {
+      callers.put(new NodeName(caller), HostPort.parse(at));
+    } catch (IllegalArgumentException e) {
+      LOG.debug("a caller's name or address is not valid", e);
+    }
   }
 
   /** Must be called before the Raft server starts. */

@@ -116,7 +116,8 @@ final class ChangePlan {
         };
     boolean expected =
         change.expectedIndex() == MemberChange.ANY_INDEX
-            || change.expectedIndex() == members.index();
+            || change.expectedIndex() == members.index()
+            || isHalfDone(change, members);
     if (!(plan instanceof Change planned)) {
       return plan;
     }
@@ -126,6 +127,12 @@ final class ChangePlan {
             Verdict.CONFLICT,
             "the membership has changed in the meantime: its configuration is at log index %d, not %d; check the members and retry"
                 .formatted(members.index(), change.expectedIndex()));
+  }
+
+  /** A retried replacement expects the configuration from before its own first half. */
+  private static boolean isHalfDone(MemberChange change, Membership members) {
+    NodeName by = change.by();
+    return by != null && members.voters().contains(by);
   }
 
   private static Plan oneVoterAtATime(Change change) {
@@ -275,10 +282,9 @@ final class ChangePlan {
     if (unfit != null) {
       return unfit;
     }
-    // A leader that is being replaced only transfers leadership. Its successor admits the new
-    // node.
+    // A leader that leaves first doesn't admit the new node; its successor does.
     Admission admission =
-        old.equals(self)
+        leavesFirst(old, members)
             ? new Joining(by, address, members.index())
             : cluster.admit(by, address, false, members);
     return switch (admission) {
@@ -307,7 +313,12 @@ final class ChangePlan {
                 listeners,
                 joins,
                 address == null ? null : HostPort.parse(address)));
-    return plan instanceof Change && node.equals(self) ? new LeaveFirst() : plan;
+    return plan instanceof Change && leavesFirst(node, members) ? new LeaveFirst() : plan;
+  }
+
+  /** The only voter has no successor until its replacement has been added. */
+  private boolean leavesFirst(NodeName leaving, Membership members) {
+    return leaving.equals(self) && members.voters().size() > 1;
   }
 
   /** Returns why a listener can't become a voter now, or null if it can. */

@@ -219,7 +219,8 @@ final class ClusterInspector implements ChangePlan.ClusterAccess {
                       StartExchange.texts(addresses),
                       new TreeSet<>(members.listeners().stream().map(NodeName::value).toList()),
                       members.index(),
-                      listener),
+                      listener,
+                      division.term()),
                   REQUEST_MILLIS_MAX)
               .join();
       return response.admitted()

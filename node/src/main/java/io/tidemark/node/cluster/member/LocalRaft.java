@@ -4,8 +4,10 @@ import io.tidemark.node.cluster.exchange.RaftResponderCheck;
 import io.tidemark.node.cluster.read.AppliedWaits;
 import io.tidemark.node.cluster.start.SkipAgreement;
 import io.tidemark.node.cluster.start.TransportReport;
+import io.tidemark.node.config.identity.Identity;
 import io.tidemark.node.recovery.archive.ArchiveFeed;
 import io.tidemark.replica.disk.SkippedEntries;
+import io.tidemark.replica.ratis.ElectionRole;
 import io.tidemark.replica.ratis.ReplicaStateMachine;
 import java.io.IOException;
 import java.time.Duration;
@@ -69,9 +71,11 @@ record LocalRaft(
   }
 
   /** Converts Ratis' unchecked startup failures to an {@link IOException}. */
-  void start() throws IOException {
+  void start(Identity identity) throws IOException {
     try {
       server.start();
+      ElectionRole.update(
+          server.getDivision(RaftServers.groupIdOf(identity)), RaftServers.admissionOf(identity));
     } catch (CompletionException | IllegalStateException e) {
       throw new IOException("Raft can't start", e);
     }

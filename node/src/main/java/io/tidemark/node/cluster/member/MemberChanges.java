@@ -228,7 +228,10 @@ final class MemberChanges implements MembershipChanger {
       case ChangePlan.Change planned -> set(change, planned);
       case ChangePlan.Replacement(var addition, var removal) -> {
         Result added = set(change, addition);
-        yield added.verdict() == Verdict.DONE ? set(change, removal) : added;
+        if (added.verdict() != Verdict.DONE) {
+          yield added;
+        }
+        yield change.node().equals(division.self()) ? leaveFirst(change) : set(change, removal);
       }
     };
   }

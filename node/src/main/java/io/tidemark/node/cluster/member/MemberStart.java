@@ -86,7 +86,9 @@ public final class MemberStart {
     this.peerIdentity = new PeerIdentity(config.name(), clocks, ports.events()::peerMismatch);
     this.foreignCalls = new ForeignCalls(config.name(), config.peers(), ports.nanoTicker());
     peerIdentity.onForeignCall(foreignCalls::record);
-    transport.expect(config.name(), config.peers().getOrDefault(config.name(), config.raft()));
+    HostPort address = config.peers().getOrDefault(config.name(), config.raft());
+    peerIdentity.setAddress(address);
+    transport.expect(config.name(), address);
   }
 
   /**
@@ -211,7 +213,7 @@ public final class MemberStart {
         && identity.phase() == Identity.Phase.JOINING
         && identity.processNonce().isEmpty()) {
       // Raft has not run since the admission, so any log is from before a move.
-      files.startOver(RaftSettings.of(directory.raft()).toProperties());
+      files.reset(RaftSettings.of(directory.raft()).toProperties());
     }
     if (!files.exists()) {
       throw new StartRefusedException(
@@ -239,11 +241,13 @@ public final class MemberStart {
         checkMembership(identity, files.lastIndex(log), skips, directory, client);
     exchange.setSkips(skips.report());
     if (identity.phase() == Identity.Phase.JOINING) {
-      Identity joining = directory.update(known -> membership.joining());
+      Identity joining = membership.joining();
+      directory.update(known -> joining);
       if (files.lastIndex(log) < joining.members().index()) {
-        discardStorage(files, directory, skips);
+        discardStorage(files, skips);
         log = files.readLog();
       }
+      files.raiseTerm(joining.admissionTerm());
     }
     recordCluster(identity);
     directory.update(known -> known.withProcess(randomUuid().toString()));
@@ -352,7 +356,8 @@ public final class MemberStart {
       ExchangeClient client)
       throws IOException, StartRefusedException, InterruptedException {
     MembershipCheck check = new MembershipCheck(config, identity, lastIndex, skips, client);
-    while (check.runRound() instanceof MembershipCheck.Verdict.Waiting(String reason)) {
+    while (check.runRound(peerIdentity.callers())
+        instanceof MembershipCheck.Verdict.Waiting(String reason)) {
       directory.claim();
       progress.waiting(reason);
       TimeUnit.MILLISECONDS.sleep(ProbeRounds.ROUND_PAUSE_MILLIS);
@@ -366,10 +371,9 @@ public final class MemberStart {
    * vote on that basis. This is safe: no later configuration contains the node, because the leader
    * only adds a node that has caught up with the current one.
    */
-  private void discardStorage(RaftStorageFiles files, DataDirectory directory, SkipAgreement skips)
-      throws IOException {
+  private void discardStorage(RaftStorageFiles files, SkipAgreement skips) throws IOException {
     LOG.info("node {} has not caught up yet, and starts over with an empty log", config.name());
-    files.startOver(RaftSettings.of(directory.raft()).toProperties());
+    files.startOver();
     skips.rewrite();
   }
 

@@ -65,6 +65,7 @@ final class MemberWatches implements AutoCloseable {
       Division division,
       ReplicaStateMachine stateMachine,
       PeerHealth peerHealth,
+      MembershipWatch membership,
       InstantSource wall) {
     this.division = division;
     this.peerHealth = peerHealth;
@@ -83,6 +84,7 @@ final class MemberWatches implements AutoCloseable {
             new ExchangeClient(setup.transport(), setup.peerIdentity()),
             new ExchangeClient(setup.transport(), setup.peerIdentity()),
             peerHealth,
+            membership,
             setup.ports().nanoTicker());
     this.rollCall =
         new RollCall(rollCallProbes::others, rollCallProbes::send, setup.ports().nanoTicker());

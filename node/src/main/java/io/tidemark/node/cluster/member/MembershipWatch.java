@@ -6,6 +6,7 @@ import io.tidemark.core.state.ClusterRecord;
 import io.tidemark.core.value.Membership;
 import io.tidemark.core.value.NodeName;
 import io.tidemark.node.cluster.exchange.Dismiss;
+import io.tidemark.node.cluster.exchange.Probe;
 import io.tidemark.node.cluster.start.AddressBook;
 import io.tidemark.node.cluster.tls.PeerTransport;
 import io.tidemark.node.config.HostPort;
@@ -77,6 +78,22 @@ final class MembershipWatch {
       halt(identity, request.membersIndex());
     }
     return new Dismiss.Response(meant);
+  }
+
+  /**
+   * Halts if a peer reports a later membership without this node. A voter that is being removed
+   * holds no elections, so nothing else would tell it if the leader's notice was lost.
+   */
+  void onReport(Probe.Response peer) {
+    Identity identity = directory.identity().orElseThrow();
+    if (identity.phase() == Identity.Phase.FORMED
+        && peer.phase() == Probe.Phase.FORMED
+        && identity.clusterId().equals(peer.clusterId())
+        && peer.membersIndex() > identity.members().index()
+        && !String.valueOf(identity.members().peers().get(identity.node()))
+            .equals(peer.peers().get(identity.node().value()))) {
+      halt(identity, peer.membersIndex());
+    }
   }
 
   private void halt(Identity identity, long membersIndex) {

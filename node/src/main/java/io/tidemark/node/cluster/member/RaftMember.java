@@ -119,7 +119,8 @@ public final class RaftMember implements LocalMember, AutoCloseable {
     ReadRounds rounds = new ReadRounds(division, client, indexes, catchUp, stateMachine::applied);
     this.readPoints = ReadPoints.overlapping(rounds::round);
     InstantSource wall = () -> Instant.ofEpochMilli(setup.ports().self().clockMillis());
-    this.watches = new MemberWatches(setup, division, stateMachine, peerHealth, wall);
+    this.watches =
+        new MemberWatches(setup, division, stateMachine, peerHealth, raft.membership(), wall);
     this.changes =
         new MemberChanges(
             division,
@@ -199,7 +200,7 @@ public final class RaftMember implements LocalMember, AutoCloseable {
     LocalRaft raft = LocalRaft.create(setup);
     boolean started = false;
     try {
-      raft.start();
+      raft.start(setup.identity());
       RaftMember member = new RaftMember(setup, raft);
       member.watches.start(member.pending, member.leadershipService, member.archiver);
       started = true;

@@ -7,6 +7,7 @@ import io.tidemark.node.config.HostPort;
 import io.tidemark.node.config.Limit;
 import io.tidemark.node.config.NodeLimits;
 import io.tidemark.node.config.identity.Identity;
+import io.tidemark.replica.ratis.Admission;
 import io.tidemark.replica.ratis.PeerRoutes;
 import io.tidemark.replica.ratis.RaftSettings;
 import io.tidemark.replica.ratis.ReplicaStateMachine;
@@ -51,6 +52,7 @@ final class RaftServers {
         parameters, ExchangeService.customizer(exchange, setup.transport(), setup.peerIdentity()));
     setup.transport().configureClient(parameters);
     PeerRoutes.setAddresses(parameters, setup.addresses());
+    admissionOf(identity).addTo(parameters);
     return RaftServer.newBuilder()
         .setServerId(RaftPeerId.valueOf(identity.node().value()))
         .setGroup(
@@ -73,6 +75,12 @@ final class RaftServers {
         bytes + random.nextLong(bytes / 4 + 1),
         limits.get(Limit.LOG_KEPT_ENTRIES),
         KEPT_BYTES_MAX);
+  }
+
+  static Admission admissionOf(Identity identity) {
+    return identity.phase() == Identity.Phase.JOINING
+        ? new Admission(identity.admissionTerm(), identity.members().index())
+        : Admission.NONE;
   }
 
   static RaftGroupId groupIdOf(Identity identity) {
@@ -100,9 +108,9 @@ final class RaftServers {
 
   /**
    * Returns the initial group, which applies until the log has a configuration. A joining node
-   * starts with an empty group, so it neither votes nor campaigns before the leader has added it. A
-   * joining listener must declare its role from the start; otherwise Ratis closes it at the first
-   * election timeout because it is not in the configuration.
+   * starts with an empty group, so it doesn't campaign before the leader has added it. A joining
+   * listener must declare its role from the start; otherwise Ratis closes it at the first election
+   * timeout because it is not in the configuration.
    */
   private static RaftGroup groupOf(Identity identity, HostPort self) {
     RaftGroupId id = groupIdOf(identity);

@@ -27,6 +27,7 @@ record RollCallProbes(
     ExchangeClient client,
     ExchangeClient largeClient,
     PeerHealth health,
+    MembershipWatch membership,
     LongSupplier nanos) {
 
   private static final long CONNECTING_MILLIS_MAX = 1_000;
@@ -46,7 +47,8 @@ record RollCallProbes(
   }
 
   CompletableFuture<?> send(NodeName member, HostPort address) {
-    Probe.Request request = new Probe.Request(division.self().value(), true, null);
+    boolean leaving = division.isLeaving();
+    Probe.Request request = new Probe.Request(division.self().value(), !leaving, null);
     long millisMax = client.hasConnection(address) ? CONNECTED_MILLIS_MAX : CONNECTING_MILLIS_MAX;
     long sentNanos = nanos.getAsLong();
     return client
@@ -65,6 +67,8 @@ record RollCallProbes(
               }
               if (thrown != null) {
                 client.disconnect(address);
+              } else if (leaving) {
+                membership.onReport(response);
               }
             });
   }

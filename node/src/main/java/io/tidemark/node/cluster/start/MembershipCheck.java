@@ -2,7 +2,9 @@ package io.tidemark.node.cluster.start;
 
 import io.tidemark.core.value.NodeName;
 import io.tidemark.node.cluster.exchange.ExchangeClient;
+import io.tidemark.node.cluster.exchange.Inquiry;
 import io.tidemark.node.cluster.exchange.PeerId;
+import io.tidemark.node.cluster.exchange.PeerRpc;
 import io.tidemark.node.cluster.exchange.Probe;
 import io.tidemark.node.cluster.exchange.Probe.ObservedProgress;
 import io.tidemark.node.cluster.formation.StaleDiskCheck;
@@ -12,6 +14,7 @@ import io.tidemark.node.config.identity.Identity;
 import io.tidemark.node.config.identity.StartRefusedException;
 import io.tidemark.node.config.identity.StartRefusedException.Kind;
 import java.io.IOException;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -19,6 +22,7 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 
 /**
@@ -89,10 +93,21 @@ public final class MembershipCheck {
             "this directory");
   }
 
-  /** Runs one round of probes. */
-  public Verdict runRound() throws IOException, StartRefusedException {
+  /**
+   * Runs one round of probes.
+   *
+   * @param callers the nodes that have called this one. They may have joined or moved while it was
+   *     away, and be the only members left
+   */
+  public Verdict runRound(SortedMap<NodeName, HostPort> callers)
+      throws IOException, StartRefusedException {
     SortedMap<NodeName, HostPort> targets = new TreeMap<>(config.peers());
     targets.putAll(identity.members().peers());
+    targets.putAll(latest.addresses());
+    SortedMap<NodeName, HostPort> strangers = new TreeMap<>(callers);
+    strangers.entrySet().removeAll(targets.entrySet());
+    ofThisCluster(new ProbeRounds(config.name(), strangers, client).probeAll())
+        .forEach(this::learn);
     targets.putAll(latest.addresses());
     SortedMap<NodeName, ProbeRounds.ProbeResult> responses =
         new ProbeRounds(config.name(), targets, client).probeAll();
@@ -125,22 +140,26 @@ public final class MembershipCheck {
             observed.put(name, probe.seen());
           }
         });
-    // A joining node is a voter once its log has the configuration that adds it.
+    // A joining node votes once its log has reached its admission.
     boolean votes =
         voters.contains(config.name())
-            && (identity.phase() != Identity.Phase.JOINING || lastIndex >= latest.index());
+            && (identity.phase() != Identity.Phase.JOINING
+                || lastIndex >= identity.members().index());
     int majority = voters.size() / 2 + 1;
     if (observed.size() + (votes ? 1 : 0) < majority) {
-      SortedSet<NodeName> others = new TreeSet<>(voters);
-      others.remove(config.name());
+      SortedSet<NodeName> missing = new TreeSet<>(voters);
+      missing.remove(config.name());
+      missing.removeAll(observed.keySet());
       return new Verdict.Waiting(
-          "node %s waits for a majority of cluster %s before it votes; %s of %s other members responded: %s; start the others. If they are lost for good, stop this node and run 'tidemark snapshot save FILE --data-dir DIR' on its directory, for a restore"
+          "node %s waits for a majority of cluster %s before it votes; %s of %s other members responded: %s; start %d of %s. If the members have changed while this node was away, add a current one to --peers. A restore is the last resort, and other nodes may have newer data than this one: stop them all, run 'tidemark snapshot save FILE --data-dir DIR' on every directory that is left, and restore the one with the highest log index"
               .formatted(
                   config.name(),
                   identity.clusterId(),
                   observed.size(),
-                  others.size(),
-                  observed.keySet()));
+                  observed.size() + missing.size(),
+                  observed.keySet(),
+                  majority - observed.size() - (votes ? 1 : 0),
+                  missing));
     }
     Optional<String> refusal = StaleDiskCheck.refusal(config.name(), own, observed);
     if (refusal.isPresent()) {
@@ -204,14 +223,47 @@ public final class MembershipCheck {
    * Returns a joining node's identity with the latest known members. Call after the check passed.
    */
   public Identity joining() {
+    Identity admitted =
+        identity.admissionTerm() > 0 ? identity : identity.admittedIn(termOfAdmission());
     return latest.addresses().containsKey(config.name())
-        ? identity
-        : identity.withMembers(
+        ? admitted
+        : admitted.withMembers(
             latest.addresses(),
             identity.members().listeners().contains(config.name())
                 ? withSelf(latest.listeners())
                 : latest.listeners(),
             latest.index());
+  }
+
+  /**
+   * A leader of release 1.3.0 doesn't send its term. Any member that knows the configuration to be
+   * committed is in a term by which it was. Returns 0 if none responds.
+   */
+  private long termOfAdmission() {
+    Inquiry.Request request = new Inquiry.Request(identity.clusterId());
+    List<CompletableFuture<Long>> terms =
+        latest.addresses().entrySet().stream()
+            .map(
+                member ->
+                    client
+                        .call(
+                            member.getKey(),
+                            member.getValue(),
+                            PeerRpc.STATUS,
+                            request,
+                            ProbeRounds.PROBE_MILLIS_MAX)
+                        .thenApply(
+                            status ->
+                                status.commitIndex() >= identity.members().index()
+                                    ? status.term()
+                                    : 0)
+                        .exceptionally(_ -> 0L))
+            .toList();
+    return terms.stream()
+        .mapToLong(CompletableFuture::join)
+        .filter(term -> term > 0)
+        .min()
+        .orElse(0);
   }
 
   private Set<NodeName> withSelf(Set<NodeName> names) {

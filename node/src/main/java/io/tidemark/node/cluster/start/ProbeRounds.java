@@ -25,7 +25,7 @@ public final class ProbeRounds {
   /** The pause between two rounds of probes. */
   public static final long ROUND_PAUSE_MILLIS = 100;
 
-  private static final long PROBE_MILLIS_MAX = 1_000;
+  static final long PROBE_MILLIS_MAX = 1_000;
 
   private final NodeName self;
   private final SortedMap<NodeName, HostPort> peers;

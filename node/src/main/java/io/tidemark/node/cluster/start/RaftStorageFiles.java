@@ -2,6 +2,7 @@ package io.tidemark.node.cluster.start;
 
 import io.tidemark.files.DurableFiles;
 import io.tidemark.replica.disk.DamagedLogException;
+import io.tidemark.replica.disk.LogSegment;
 import io.tidemark.replica.disk.StoredLog;
 import io.tidemark.replica.disk.StoredTerm;
 import io.tidemark.snapshot.Manifest;
@@ -57,19 +58,46 @@ public final class RaftStorageFiles {
   }
 
   /**
-   * Deletes the log and the snapshots, and creates empty storage. Only for a node that no
-   * configuration has included since its admission. Checkpoint files stay, so that a download
-   * resumes; they are verified before they are used.
+   * Deletes what an earlier member of this name has left, and creates empty storage. Only for a
+   * node that has not run Raft since its admission.
    *
    * @param properties name the storage directory
    */
-  public void startOver(RaftProperties properties) throws IOException {
+  public void reset(RaftProperties properties) throws IOException {
+    deleteSnapshots();
+    format(properties);
+  }
+
+  /**
+   * Deletes the log and the snapshots, and keeps the term and the vote. Only for a node that the
+   * committed configuration doesn't include.
+   */
+  public void startOver() throws IOException {
+    // From the end, so that an interruption leaves no gap.
+    for (LogSegment segment : LogSegment.list(current()).reversed()) {
+      Files.delete(segment.file());
+    }
+    for (Path file : DurableFiles.list(current())) {
+      if (!file.equals(meta())) {
+        DurableFiles.deleteTree(file);
+      }
+    }
+    DurableFiles.fsyncDirectory(current());
+    deleteSnapshots();
+  }
+
+  /** Makes Raft reject every leader of an earlier term. */
+  public void raiseTerm(long term) throws IOException {
+    StoredTerm.raise(meta(), term);
+  }
+
+  /** Checkpoint files stay, so that a download resumes; they are verified before they are used. */
+  private void deleteSnapshots() throws IOException {
     for (Path child : DurableFiles.list(replica)) {
       if (!child.endsWith(Manifest.DIRECTORY)) {
         DurableFiles.deleteTree(child);
       }
     }
-    format(properties);
   }
 
   /** Returns the last index in the newest snapshot, or -1 if there is none. */

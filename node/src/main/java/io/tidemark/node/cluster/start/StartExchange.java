@@ -300,7 +300,8 @@ public final class StartExchange implements PeerExchange {
     }
     directory.record(
         Identity.joining(
-            request.clusterId(), config.name(), members, listeners, request.membersIndex()));
+                request.clusterId(), config.name(), members, listeners, request.membersIndex())
+            .admittedIn(request.term()));
     directory.deleteSetAside(); // Until now it kept this node from forming a cluster.
   }
 

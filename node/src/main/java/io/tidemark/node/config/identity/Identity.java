@@ -23,6 +23,8 @@ import org.jspecify.annotations.Nullable;
  *     recorded before the registration is proposed; empty if there was none
  * @param rootKey the root key that the founders agreed on, or that a restored node has yet to
  *     install; null if there is none or this node joined
+ * @param admissionTerm the term in which a joining node was admitted; 0 if unknown, and in all
+ *     other phases
  */
 public record Identity(
     String clusterId,
@@ -31,7 +33,8 @@ public record Identity(
     KnownMembers members,
     long incarnation,
     String processNonce,
-    @Nullable RootKey rootKey) {
+    @Nullable RootKey rootKey,
+    long admissionTerm) {
 
   /**
    * The last configuration that this node has recorded.
@@ -56,7 +59,7 @@ public record Identity(
       SortedMap<NodeName, HostPort> peers,
       @Nullable RootKey rootKey) {
     KnownMembers founders = new KnownMembers(peers, new TreeSet<>(), -1);
-    return new Identity(clusterId, node, Phase.PREPARED, founders, 0, "", rootKey);
+    return new Identity(clusterId, node, Phase.PREPARED, founders, 0, "", rootKey, 0);
   }
 
   /**
@@ -73,41 +76,51 @@ public record Identity(
       Set<NodeName> listeners,
       long membersIndex) {
     KnownMembers known = new KnownMembers(members, new TreeSet<>(listeners), membersIndex);
-    return new Identity(clusterId, node, Phase.JOINING, known, 0, "", null);
+    return new Identity(clusterId, node, Phase.JOINING, known, 0, "", null, 0);
   }
 
   /** Returns the identity of a node that was restored from a backup. */
   public static Identity restored(
       String clusterId, NodeName node, SortedMap<NodeName, HostPort> peers) {
     KnownMembers founders = new KnownMembers(peers, new TreeSet<>(), -1);
-    return new Identity(clusterId, node, Phase.RESTORED, founders, 0, "", null);
+    return new Identity(clusterId, node, Phase.RESTORED, founders, 0, "", null, 0);
   }
 
   /** Returns this identity as a full member. The node's Raft storage must exist. */
   public Identity formed() {
-    return new Identity(clusterId, node, Phase.FORMED, members, incarnation, processNonce, rootKey);
+    return new Identity(
+        clusterId, node, Phase.FORMED, members, incarnation, processNonce, rootKey, 0);
   }
 
   /** Returns this identity with a later configuration. */
   public Identity withMembers(
       SortedMap<NodeName, HostPort> nextPeers, Set<NodeName> nextListeners, long nextIndex) {
     KnownMembers next = new KnownMembers(nextPeers, new TreeSet<>(nextListeners), nextIndex);
-    return new Identity(clusterId, node, phase, next, incarnation, processNonce, rootKey);
+    return new Identity(
+        clusterId, node, phase, next, incarnation, processNonce, rootKey, admissionTerm);
   }
 
   /** Returns this identity with the nonce of a new process that is about to register. */
   public Identity withProcess(String nonce) {
-    return new Identity(clusterId, node, phase, members, incarnation, nonce, rootKey);
+    return new Identity(
+        clusterId, node, phase, members, incarnation, nonce, rootKey, admissionTerm);
   }
 
   /** Returns this identity with the incarnation number that the process has registered. */
   public Identity withIncarnation(long number) {
-    return new Identity(clusterId, node, phase, members, number, processNonce, rootKey);
+    return new Identity(
+        clusterId, node, phase, members, number, processNonce, rootKey, admissionTerm);
   }
 
   /** Returns this identity with another root key, or none. */
   public Identity withRootKey(@Nullable RootKey key) {
-    return new Identity(clusterId, node, phase, members, incarnation, processNonce, key);
+    return new Identity(
+        clusterId, node, phase, members, incarnation, processNonce, key, admissionTerm);
+  }
+
+  /** Returns this joining node's identity with the term of its admission. */
+  public Identity admittedIn(long term) {
+    return new Identity(clusterId, node, phase, members, incarnation, processNonce, rootKey, term);
   }
 
   /** The progress of forming or joining a cluster. */
@@ -115,8 +128,8 @@ public record Identity(
     /** Raft has never run in this directory. */
     PREPARED,
     /**
-     * The leader has admitted this node, but it is not a member yet. Raft may have run, but the
-     * node does not vote.
+     * The leader has admitted this node, which has not yet applied the configuration that adds it.
+     * Raft may have run.
      */
     JOINING,
     /** Raft has never run in this directory, and the replica has the state of a backup. */

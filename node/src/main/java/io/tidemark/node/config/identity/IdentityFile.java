@@ -39,6 +39,9 @@ final class IdentityFile {
   /** Omitted if there is no root key. */
   private static final String ROOT_KEY = "root_key";
 
+  /** Omitted unless the node is joining. */
+  private static final String ADMISSION_TERM = "admission_term";
+
   private static final JsonMapper JSON =
       JsonMapper.builder()
           .propertyNamingStrategy(PropertyNamingStrategies.SNAKE_CASE)
@@ -67,8 +70,9 @@ final class IdentityFile {
     try {
       JsonNode stored = JSON.readTree(text.get());
       requireKnown(stored.path("version").asInt(VERSION));
-      if (stored instanceof ObjectNode fields && !fields.has(ROOT_KEY)) {
-        fields.put(ROOT_KEY, "");
+      if (stored instanceof ObjectNode fields) {
+        fields.putIfAbsent(ROOT_KEY, fields.textNode(""));
+        fields.putIfAbsent(ADMISSION_TERM, fields.numberNode(0));
       }
       return Optional.of(JSON.treeToValue(stored, Stored.class).identity());
     } catch (JsonProcessingException | IllegalArgumentException e) {
@@ -107,7 +111,8 @@ final class IdentityFile {
     "members_index",
     "incarnation",
     "process_nonce",
-    ROOT_KEY
+    ROOT_KEY,
+    ADMISSION_TERM
   })
   private record Stored(
       int version,
@@ -119,7 +124,8 @@ final class IdentityFile {
       long membersIndex,
       long incarnation,
       String processNonce,
-      @JsonInclude(JsonInclude.Include.NON_EMPTY) String rootKey) {
+      @JsonInclude(JsonInclude.Include.NON_EMPTY) String rootKey,
+      @JsonInclude(JsonInclude.Include.NON_DEFAULT) long admissionTerm) {
 
     static Stored of(Identity identity) {
       KnownMembers members = identity.members();
@@ -136,7 +142,8 @@ final class IdentityFile {
           members.index(),
           identity.incarnation(),
           identity.processNonce(),
-          root == null ? "" : root.text());
+          root == null ? "" : root.text(),
+          identity.admissionTerm());
     }
 
     Identity identity() {
@@ -155,7 +162,8 @@ final class IdentityFile {
               membersIndex),
           incarnation,
           processNonce,
-          rootKey.isEmpty() ? null : RootKey.parse(rootKey));
+          rootKey.isEmpty() ? null : RootKey.parse(rootKey),
+          admissionTerm);
     }
   }
 }

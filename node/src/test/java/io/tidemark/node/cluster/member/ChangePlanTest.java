@@ -58,6 +58,30 @@ final class ChangePlanTest {
     assertTrue(detail.endsWith("tidemark member remove old"), detail);
   }
 
+  @Test
+  void aRetryMayExpectTheConfigurationFromBeforeTheReplacement() {
+    var plan =
+        new ChangePlan(N1, () -> FeatureLevel.LATEST, new OldVoterIsDown())
+            .plan(
+                new MemberChange(MemberChange.Action.REPLACE, OLD, ADDRESS, NEW, 7),
+                Membership.of(Set.of(N1, OLD, NEW), Set.of(), Map.of(NEW, ADDRESS.toString())));
+
+    assertEquals(Set.of(N1, NEW), assertInstanceOf(ChangePlan.Change.class, plan).voters());
+  }
+
+  @Test
+  void theOnlyVoterAddsItsReplacementBeforeItLeaves() {
+    var plan =
+        new ChangePlan(OLD, () -> FeatureLevel.LATEST, new OldVoterIsDown())
+            .plan(
+                new MemberChange(
+                    MemberChange.Action.REPLACE, OLD, ADDRESS, NEW, MemberChange.ANY_INDEX),
+                Membership.of(Set.of(OLD), Set.of(), Map.of(OLD, "old:7400")));
+
+    assertEquals(
+        Set.of(OLD, NEW), assertInstanceOf(ChangePlan.Replacement.class, plan).addition().voters());
+  }
+
   private static ChangePlan.Plan replace(
       Set<NodeName> voters, Set<NodeName> listeners, @Nullable HostPort address) {
     Map<NodeName, String> addresses = new TreeMap<>();

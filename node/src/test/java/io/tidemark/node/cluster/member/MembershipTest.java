@@ -86,6 +86,50 @@ class MembershipTest {
   }
 
   @Test
+  void aVoterThatMissedAReplacementFormsAMajorityWithTheNewOne() {
+    LocalNode away = follower();
+    away.close();
+    LocalNode joining = join("n4");
+    LocalNode leader = cluster.leader();
+    LocalNode old = follower();
+    MemberChange replace =
+        new MemberChange(
+            Action.REPLACE, old.name, joining.config.raft(), joining.name, MemberChange.ANY_INDEX);
+    assertEquals(Verdict.DONE, change(replace).verdict());
+    cluster.awaitRegistered(joining);
+    old.close();
+    leader.close();
+
+    var _ = away.start();
+
+    requireCommits(joining);
+    requireNoFaults(joining);
+  }
+
+  @Test
+  void aListenerThatIsAwayNeitherDelaysAnAdditionNorLosesTheLog() {
+    LocalNode listener = join("n4");
+    assertEquals(
+        Verdict.DONE,
+        change(
+                new MemberChange(
+                    Action.ADD_LISTENER,
+                    listener.name,
+                    listener.config.raft(),
+                    null,
+                    MemberChange.ANY_INDEX))
+            .verdict());
+    cluster.awaitRegistered(listener);
+    listener.close();
+
+    assertEquals(Verdict.DONE, change(add(join("n5"))).verdict());
+
+    var _ = listener.start();
+    cluster.awaitRegistered(listener);
+    requireCommits(listener);
+  }
+
+  @Test
   void everyMemberReportsAnAdmittedNodeThatHasNotCaughtUp() {
     CountDownLatch disk = new CountDownLatch(1);
     NodeName name = new NodeName("n4");
