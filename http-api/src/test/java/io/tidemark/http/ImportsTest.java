@@ -8,11 +8,7 @@ import io.tidemark.access.Grant;
 import io.tidemark.access.Grants;
 import io.tidemark.access.NamePattern;
 import io.tidemark.access.Role;
-import io.tidemark.core.value.FeatureLevel;
 import io.tidemark.core.value.TenantId;
-import io.tidemark.http.RunningServer.Reply;
-import io.tidemark.node.InMemoryNode;
-import io.tidemark.node.config.MasterKeyConfig;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -136,27 +132,5 @@ final class ImportsTest extends RegisterServer {
         409,
         "import_conflict");
     assertEquals(List.of("issued"), listed("a", "state", "X-API-Key", "narrow"));
-  }
-
-  @Test
-  void beforeTheUpgradeIsFinishedOnlyTheNewRequestsAreRefused() throws Exception {
-    server.node.reset(new InMemoryNode(FeatureLevel.REGISTER, MasterKeyConfig.NONE));
-    gapless("a", "N{seq:2}");
-
-    assertEquals(
-        1,
-        ok(importRows("a", "{'id':'N01','state':'cancelled','reason':'typo'}"))
-            .path("warnings")
-            .size());
-    assertEquals(List.of("2026-12-18 cancelled"), listed("a", "date state"));
-    for (Reply reply :
-        List.of(
-            importRows("a", "{'id':'N01'}", "update"),
-            importRows("a", "{'id':'N02','corrects':'N01'}"),
-            cancel("a", "N01", ""),
-            generate("a", "ref=r&corrects=N01"),
-            open("t", "{'namespace':'a','corrects':'N01'}"))) {
-      assertProblem(reply, 409, "unknown_feature");
-    }
   }
 }

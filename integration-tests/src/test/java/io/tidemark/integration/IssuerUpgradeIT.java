@@ -11,7 +11,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
@@ -21,7 +20,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
  * Upgrades three voters and then their issuer, automatically and under load. The archive is in
- * {@code sync} if the previous release has one. Runs like {@link UpgradeIT}.
+ * {@code sync}. Runs like {@link UpgradeIT}.
  */
 @ExtendWith(ClusterLogs.class)
 @Tag("release")
@@ -44,9 +43,7 @@ final class IssuerUpgradeIT {
 
   @Test
   void theLevelRisesOnlyAfterTheIssuerIsUpgraded() throws IOException {
-    boolean archived = previousReleaseHas("archive");
-    assumeTrue(archived || previousReleaseHas("issuer"), "the previous release has no issuers");
-    startPreviousRelease(archived);
+    startPreviousRelease();
     int level = ok(n1.get(UPGRADE)).path("feature_level").asInt();
     assumeTrue(level < FeatureLevel.LATEST, "this version adds no feature level");
     history.write(issuer, "old");
@@ -68,38 +65,24 @@ final class IssuerUpgradeIT {
     }
 
     cluster.everyone().forEach(history::verify);
-    if (archived) {
-      assertEquals("sync", ok(n1.get("/v1/cluster/archive")).path("mode").asText());
-      cluster.run("archive", "verify", archiveUrl, "--max-age", "1m");
-    }
+    assertEquals("sync", ok(n1.get("/v1/cluster/archive")).path("mode").asText());
+    cluster.run("archive", "verify", archiveUrl, "--max-age", "1m");
   }
 
-  private boolean previousReleaseHas(String command) {
-    Path log = cluster.directory().resolve(command + "-help.log");
-    try (RealProcess help =
-        RealProcess.start(previous, log, Map.of(), List.of(command, "--help"))) {
-      return help.exitCode() == 0 && help.output().contains("Usage: tidemark " + command);
-    }
-  }
-
-  private void startPreviousRelease(boolean archived) throws IOException {
+  private void startPreviousRelease() throws IOException {
     for (RealNode node : cluster.everyone()) {
       node.launchBy(previous);
       node.variables().put("TIDEMARK_JAVA_OPTS", "-XX:TieredStopAtLevel=1");
     }
-    if (archived) {
-      Files.createDirectory(archive);
-      cluster.nodes().forEach(node -> node.flags().addAll(List.of("--archive", archiveUrl)));
-    }
+    Files.createDirectory(archive);
+    cluster.nodes().forEach(node -> node.flags().addAll(List.of("--archive", archiveUrl)));
     cluster.startAll();
     issuer.startIssuer(cluster.peers());
     cluster.everyone().forEach(node -> node.awaitReady(RealCluster.PATIENCE));
     cluster.awaitAllConnected();
     cluster.putNamespaces();
     cluster.put(DocumentHistory.NAMESPACE, DocumentHistory.RULE);
-    if (archived) {
-      cluster.run("archive", "enable", "--mode", "sync");
-    }
+    cluster.run("archive", "enable", "--mode", "sync");
   }
 
   /** Each version leads once, and writes the archive, for a follower of the other version. */

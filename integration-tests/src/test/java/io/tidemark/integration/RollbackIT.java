@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertAll;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -35,9 +34,6 @@ final class RollbackIT {
 
   private static final String UPGRADE = "/v1/cluster/upgrade";
 
-  /** The level of 1.0.0. Earlier versions lack many of the routes. */
-  private static final int LEVEL_MIN = 9;
-
   /** Fields that change with time, or with an outage. */
   private static final Set<String> TRANSIENT =
       Set.of("per_second", "exhausted_at", "expires_at", "ttl_remaining_millis");
@@ -55,8 +51,7 @@ final class RollbackIT {
   @Test
   void theEarlierReleaseReadsAllThatThisVersionAccepted() throws Exception {
     startPreviousVersion();
-    int level = node.get(UPGRADE).ok() ? ok(node.get(UPGRADE)).path("target_level").asInt() : 0;
-    assumeTrue(level >= LEVEL_MIN, "the previous version is no release");
+    int level = ok(node.get(UPGRADE)).path("target_level").asInt();
     node.await(RealCluster.PATIENCE, "feature level " + level, () -> level() == level);
     node.show(cluster.run("access", "report", "-o", "plain").strip());
 

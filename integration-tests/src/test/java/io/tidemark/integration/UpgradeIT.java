@@ -5,19 +5,14 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.tidemark.core.value.FeatureLevel;
 import io.tidemark.crypto.MasterKey;
-import io.tidemark.snapshot.SnapshotFile;
-import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -64,7 +59,7 @@ final class UpgradeIT {
     cluster.startAll();
     cluster.awaitAllReady();
     cluster.putNamespaces();
-    awaitDocuments();
+    putDocumentNamespace();
     history.write(n1, "old");
     // Tenants need a root key. In this mode, the other requests still work without one.
     String rootKey = cluster.run("access", "report", "-o", "plain").strip();
@@ -85,7 +80,7 @@ final class UpgradeIT {
       if (level < FeatureLevel.LATEST) {
         upgradeAndHold();
         rollBackAndUpgradeAgain();
-        finishAndKillDuringTheMigration();
+        finishAndRefuseThePreviousVersion();
       } else {
         upgradeAndRollBackAtTheSameLevel();
       }
@@ -109,7 +104,7 @@ final class UpgradeIT {
     cluster.nodes().forEach(this::usePreviousVersion);
     cluster.startAll();
     cluster.awaitAllReady();
-    awaitDocuments();
+    putDocumentNamespace();
     ClusterEncryption encryption = new ClusterEncryption(cluster);
     try (Markers markers = new Markers(cluster)) {
       markers.writeLevel5();
@@ -135,12 +130,8 @@ final class UpgradeIT {
     }
   }
 
-  private void awaitDocuments() {
-    assumeTrue(
-        !n1.get("/v1/namespaces/default/gaps").code().equals("path_not_found"),
-        "the previous release has no documents");
-    // The release of level 5 doesn't report its level.
-    level = n1.get(UPGRADE).ok() ? ok(n1.get(UPGRADE)).path("target_level").asInt() : 5;
+  private void putDocumentNamespace() {
+    level = ok(n1.get(UPGRADE)).path("target_level").asInt();
     Awaitility.await("feature level " + level)
         .atMost(RealCluster.PATIENCE)
         .until(
@@ -198,21 +189,15 @@ final class UpgradeIT {
     assertEquals(level, ok(n3.get(UPGRADE)).path("feature_level").asInt());
   }
 
-  private void finishAndKillDuringTheMigration() throws IOException {
+  private void finishAndRefuseThePreviousVersion() {
     cluster.awaitAllConnected();
     cluster.nodes().forEach(this::takeSnapshot);
     cluster.transferLeadership(n1);
-    CompletableFuture<Void> killed =
-        level < 6
-            ? CompletableFuture.runAsync(() -> killInSnapshot(n3), Thread.ofPlatform()::start)
-            : CompletableFuture.completedFuture(null);
+
     String finished = cluster.run("upgrade", "finish", "--yes");
     assertTrue(
         finished.contains("rose from %d to %d".formatted(level, FeatureLevel.LATEST)), finished);
-    killed.join();
-    if (level >= 6) {
-      stop(n3); // It has nothing to migrate.
-    }
+    stop(n3);
 
     usePreviousVersion(n3);
     cluster.start(n3);
@@ -220,13 +205,7 @@ final class UpgradeIT {
     assertTrue(n3.logText().contains("upgrade this node"), n3::logText);
 
     useThisVersion(n3);
-    boolean migrates = hasLogicalSnapshot(n3);
     cluster.start(n3);
-    if (migrates) {
-      killInSnapshot(n3);
-      Measured.print("upgrade_killed_before_migrated", hasLogicalSnapshot(n3) ? 1.0 : 0.0);
-      cluster.start(n3);
-    }
     n3.awaitReady(RealCluster.PATIENCE);
     awaitMigrated(n3);
     assertEquals(FeatureLevel.LATEST, ok(finish(n3)).path("previous_level").asInt());
@@ -290,7 +269,6 @@ final class UpgradeIT {
     return thread;
   }
 
-  /** A release that predates the setting refuses it. */
   private void usePreviousVersion(RealNode node) {
     node.launchBy(previous);
     node.variables().remove("TIDEMARK_UPGRADE");
@@ -343,32 +321,5 @@ final class UpgradeIT {
                   .forEach(
                       member -> assertTrue(member.path("migrated").asBoolean(), status::toString));
             });
-  }
-
-  /** Kills a node as soon as it adds a file to its checkpoints. */
-  private static void killInSnapshot(RealNode node) {
-    Path checkpoints = node.dataDir().resolve("replica/checkpoints");
-    Set<String> before = names(checkpoints);
-    Awaitility.await("%s writes a checkpoint".formatted(node))
-        .atMost(RealCluster.PATIENCE)
-        .pollInSameThread()
-        .pollInterval(Duration.ofMillis(2))
-        .until(() -> !before.containsAll(names(checkpoints)));
-    node.kill();
-  }
-
-  private static boolean hasLogicalSnapshot(RealNode node) throws IOException {
-    Path snapshots = node.dataDir().resolve("replica/snapshots");
-    for (String name : names(snapshots)) {
-      if (SnapshotFile.claimedManifest(snapshots.resolve(name)).isPresent()) {
-        return false;
-      }
-    }
-    return true;
-  }
-
-  private static Set<String> names(Path directory) {
-    String[] names = directory.toFile().list();
-    return names == null ? Set.of() : Set.of(names);
   }
 }

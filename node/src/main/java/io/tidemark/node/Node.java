@@ -300,13 +300,13 @@ public final class Node implements NodeServices {
 
   @Override
   public @Nullable Result<IdText> tryIssue(IssueRequest request, IdText text) {
-    Serving open = servingIfInitialized();
+    Serving open = servingClients();
     return open == null ? Result.failure(notReady()) : open.tryIssue(request, text);
   }
 
   @Override
   public CompletableFuture<Result<IssuedIds>> issue(IssueRequest request, BlockingRunner blocking) {
-    Serving open = servingIfInitialized();
+    Serving open = servingClients();
     return open == null || draining
         ? CompletableFuture.completedFuture(Result.failure(notServing()))
         : open.issue(request, blocking);
@@ -314,7 +314,15 @@ public final class Node implements NodeServices {
 
   @Override
   public ServiceSet serving() {
-    Serving open = servingIfInitialized();
+    return servicesOf(servingClients());
+  }
+
+  @Override
+  public ServiceSet operating() {
+    return servicesOf(servingIfInitialized());
+  }
+
+  private ServiceSet servicesOf(@Nullable Serving open) {
     if (open == null || draining) {
       throw new ProblemException(notServing());
     }
@@ -351,6 +359,12 @@ public final class Node implements NodeServices {
   private @Nullable Serving servingIfInitialized() {
     Serving open = serving;
     return open == null || !open.isAccessInitialized() ? null : open;
+  }
+
+  /** Returns the serving part, or null while it may serve only operators. */
+  private @Nullable Serving servingClients() {
+    Serving open = servingIfInitialized();
+    return open == null || !open.hasMinimumLevel() ? null : open;
   }
 
   private Problem notServing() {

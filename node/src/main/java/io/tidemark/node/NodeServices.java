@@ -34,6 +34,14 @@ public interface NodeServices extends IdIssuing, ClusterObservation {
   ServiceSet serving();
 
   /**
+   * Like {@link #serving}, but also below the feature level that this version serves at. Only for
+   * what an operator needs to get there: membership, leadership, upgrades, backups and the archive.
+   */
+  default ServiceSet operating() {
+    return serving();
+  }
+
+  /**
    * Returns why this node serves no clients, because it is starting or stopping; null if it does.
    */
   default @Nullable Problem outOfService() {

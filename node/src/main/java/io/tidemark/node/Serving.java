@@ -118,6 +118,11 @@ public final class Serving implements IdIssuing {
     return parts.accessBootstrap.isDone();
   }
 
+  /** Returns whether the cluster's feature level allows more than the operator's requests. */
+  boolean hasMinimumLevel() {
+    return parts.minimumLevel.isReached();
+  }
+
   /** See {@link AccessBootstrap#requireEffectiveFile}. */
   void requireEffectiveRootKeyFile() throws StartRefusedException, InterruptedException {
     parts.accessBootstrap.requireEffectiveFile();
@@ -158,7 +163,9 @@ public final class Serving implements IdIssuing {
                 caughtUp -> {
                   if (caughtUp) {
                     var _ =
-                        parts.accessBootstrap.start().thenRunAsync(() -> open(number), scheduler);
+                        CompletableFuture.allOf(
+                                parts.minimumLevel.start(), parts.accessBootstrap.start())
+                            .thenRunAsync(() -> open(number), scheduler);
                   } else {
                     var _ =
                         scheduler.schedule(
@@ -174,9 +181,13 @@ public final class Serving implements IdIssuing {
   String notReadyReason() {
     if (!parts.issuance.isOpen()) {
       String unregistered = parts.registration.notReadyReason();
-      return unregistered.isEmpty() && !parts.accessBootstrap.isDone()
-          ? parts.accessBootstrap.waitsFor()
-          : unregistered.isEmpty() ? "catching up with the log" : unregistered;
+      if (!unregistered.isEmpty()) {
+        return unregistered;
+      }
+      if (!parts.accessBootstrap.isDone()) {
+        return parts.accessBootstrap.waitsFor();
+      }
+      return hasMinimumLevel() ? "catching up with the log" : parts.minimumLevel.waitsFor();
     }
     if (!parts.issuance.isStampable() && parts.issuance.leaderTracker().isLost()) {
       return "no leader is known and no IDs are reserved; a majority of the members must be"

@@ -19,6 +19,7 @@ import io.tidemark.node.cluster.process.ConfiguredStepLimit;
 import io.tidemark.node.cluster.process.DiskWatch;
 import io.tidemark.node.cluster.process.ExtraClockReports;
 import io.tidemark.node.cluster.process.HeldLevel;
+import io.tidemark.node.cluster.process.MinimumLevel;
 import io.tidemark.node.cluster.process.Registration;
 import io.tidemark.node.cluster.process.VoterClocks;
 import io.tidemark.node.config.Limit;
@@ -91,6 +92,7 @@ final class ServingComponents {
   final TenantShares shares;
   final DiskWatch disk;
   final Proposer proposer;
+  final MinimumLevel minimumLevel;
   final Registration registration;
   final AccessBootstrap accessBootstrap;
   final ClockReports clockReports;
@@ -157,13 +159,14 @@ final class ServingComponents {
         new ExtraClockReports(name, proposer, state, () -> name.equals(log.leader()), nanos);
     boolean automatic = config.upgrade() == UpgradeMode.AUTOMATIC;
     HeldLevel held = new HeldLevel(log, state, scheduler);
+    this.minimumLevel = new MinimumLevel(state, peers, proposer, faults, scheduler);
     this.registration =
         new Registration(
             proposer,
             scheduler,
             member.processNonce(),
             ClusterSecret.of(generateSecret(random)),
-            automatic ? held.whileIssuersAreOutdated() : held);
+            minimumLevel.guarding(automatic ? held.whileIssuersAreOutdated() : held));
     this.accessBootstrap =
         new AccessBootstrap(
             name, rootKey, config.start().existingRootKeyFile(), proposer, state, scheduler);

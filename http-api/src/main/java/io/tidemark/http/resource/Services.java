@@ -42,6 +42,13 @@ public final class Services {
     return node.serving();
   }
 
+  /**
+   * Like {@link #open}, for the routes that work {@linkplain NodeServices#operating at any level}.
+   */
+  public ServiceSet operating() {
+    return node.operating();
+  }
+
   /** Makes a change, or only {@linkplain DryRunService#run tries} it. */
   public <R> R change(Exchange exchange, boolean dryRun, Function<RequestContext, R> change) {
     return dryRun

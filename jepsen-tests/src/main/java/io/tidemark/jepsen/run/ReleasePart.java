@@ -81,11 +81,6 @@ record ReleasePart(String name, String script) {
         new ReleasePart("full", MAVEN + "verify -Pfull"),
         test("simulation-mutants", "statemachine", "MutantTest"),
         new ReleasePart("upgrade-releases", "packaging/check-upgrade"),
-        // The releases of feature levels 3, 5 and 6.
-        new ReleasePart(
-            "upgrade-early-releases", "packaging/check-upgrade af293298e0 f6032c8d24 7b41ce82"),
-        // The last commit of feature level 7, which no release has.
-        new ReleasePart("upgrade-level-7", "packaging/check-upgrade 54d89c66"),
         new ReleasePart("packages", IN_CLONE + "packaging/test-packages"),
         new ReleasePart("check-release", IN_CLONE + "packaging/check-release"),
         new ReleasePart("shipping", "packaging/check-shipping"),

@@ -14,6 +14,7 @@ import io.tidemark.node.cluster.exchange.IssuerPoll;
 import io.tidemark.node.cluster.exchange.IssuerPropose;
 import io.tidemark.node.cluster.exchange.PeerRpc;
 import io.tidemark.node.cluster.exchange.Propose;
+import io.tidemark.node.cluster.process.MinimumLevel;
 import io.tidemark.node.cluster.read.ReadPoints;
 import io.tidemark.node.cluster.watch.LeaderWatch;
 import io.tidemark.node.log.ReplicatedLog;
@@ -184,6 +185,11 @@ public final class RemoteLog implements ReplicatedLog {
               .formatted(cluster.featureLevel(), FeatureLevel.LATEST);
       faults.halt(new Fault(Fault.Cause.STATE_BROKEN, why, null));
       return new ReadPoint.Unreachable(why);
+    }
+    if (cluster.featureLevel() < FeatureLevel.SERVED_MIN) {
+      Fault fault = MinimumLevel.tooLow(cluster.featureLevel(), "its voters run an earlier one");
+      faults.halt(fault);
+      return new ReadPoint.Unreachable(fault.detail());
     }
     voters.learn(cluster);
     state.apply(update, cluster);

@@ -49,11 +49,8 @@ public final class AutomaticUpgrade {
     }
   }
 
-  /** Below the level of issuers, which includes a forming cluster, registrations are enough. */
   private static boolean isDue(View view) {
-    int level = view.cluster().featureLevel();
-    return level >= FeatureLevel.ISSUERS
-        && level < FeatureLevel.LATEST
+    return view.cluster().featureLevel() < FeatureLevel.LATEST
         && OutdatedIssuers.in(view).isEmpty();
   }
 

@@ -2,11 +2,9 @@ package io.tidemark.node.operate;
 
 import io.tidemark.core.incarnation.IncarnationCommand;
 import io.tidemark.core.incarnation.IncarnationOutcome;
-import io.tidemark.core.incarnation.IncarnationRecord;
 import io.tidemark.core.issuer.IssuerRecord;
 import io.tidemark.core.state.View;
 import io.tidemark.core.value.FeatureLevel;
-import io.tidemark.core.value.IncarnationNumber;
 import io.tidemark.core.value.NodeName;
 import io.tidemark.node.cluster.peer.MemberStatus;
 import io.tidemark.node.cluster.peer.Peers;
@@ -27,9 +25,6 @@ import org.slf4j.LoggerFactory;
 
 /** Collects the members' versions, and raises the feature level once all of them can follow. */
 public final class UpgradeService {
-
-  /** The highest feature level of a release that reports no upgrade state. */
-  private static final int UNREPORTED_LEVEL_MAX = 5;
 
   private static final Logger LOG = LoggerFactory.getLogger(UpgradeService.class);
 
@@ -99,32 +94,14 @@ public final class UpgradeService {
     List<MemberProgress> members = new ArrayList<>();
     int target = FeatureLevel.LATEST;
     for (MemberStatus status : statuses) {
-      UpgradeState upgrade = upgradeState(view, status);
+      Vitals vitals = status.state() == MemberStatus.State.UP ? status.process().vitals() : null;
+      UpgradeState upgrade = vitals == null ? null : vitals.upgrade();
       members.add(new MemberProgress(status, upgrade));
       target = upgrade == null ? target : Math.max(target, upgrade.supportedLevel());
     }
     int level = view.cluster().featureLevel();
     return new Progress(
         level, target, members, level >= target ? List.of() : obstacles(view, members, target));
-  }
-
-  /**
-   * An earlier release reports nothing. It announces its highest level when it registers, so the
-   * log has it, unless the process has only just replaced one of this version.
-   */
-  private static @Nullable UpgradeState upgradeState(View view, MemberStatus status) {
-    if (status.state() != MemberStatus.State.UP) {
-      return null;
-    }
-    Vitals vitals = status.process().vitals();
-    if (vitals != null && vitals.upgrade() != null) {
-      return vitals.upgrade();
-    }
-    IncarnationNumber current =
-        view.cluster().current().getOrDefault(status.name(), IncarnationNumber.NONE);
-    IncarnationRecord process = view.table(IncarnationRecord.TABLE).get(current);
-    int announced = process == null ? UNREPORTED_LEVEL_MAX : process.knownLevel();
-    return new UpgradeState(Math.min(announced, UNREPORTED_LEVEL_MAX), false, false);
   }
 
   /** Listeners and issuers count too, because they would halt. */

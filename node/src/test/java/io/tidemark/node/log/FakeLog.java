@@ -65,6 +65,10 @@ public final class FakeLog implements ReplicatedLog {
     Cluster(Store store, long firstIndex, Set<NodeName> members, Set<NodeName> voters) {
       this.store = store;
       this.index = firstIndex;
+      changeMembers(members, voters);
+    }
+
+    synchronized void changeMembers(Set<NodeName> members, Set<NodeName> voters) {
       Set<NodeName> listeners = new TreeSet<>(members);
       listeners.removeAll(voters);
 
@@ -126,6 +130,11 @@ public final class FakeLog implements ReplicatedLog {
   /** Returns another node's log for the same cluster, with its own fault settings. */
   public FakeLog sharing() {
     return new FakeLog(cluster, nanos);
+  }
+
+  /** Commits a configuration with only these members. */
+  public void changeVoters(String... voters) {
+    cluster.changeMembers(names(voters), names(voters));
   }
 
   /** The state that all nodes of the cluster share. */

@@ -53,11 +53,12 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/** A cluster at level 5 whose only voter holds the level, and a listener. */
+/** A cluster at the previous release's level whose only voter holds the level, and a listener. */
 final class UpgradeServiceTest {
 
   private static final RequestContext CONTEXT =
       new RequestContext(TenantId.DEFAULT, "ops", "request-1");
+  private static final int PREVIOUS = FeatureLevel.SERVED_MIN;
   private static final UpgradeState UPGRADED = new UpgradeState(FeatureLevel.LATEST, true, false);
   private static final UpgradeState AUTOMATIC = new UpgradeState(FeatureLevel.LATEST, false, false);
 
@@ -87,8 +88,9 @@ final class UpgradeServiceTest {
   void restartsHoldTheLevelBeforeTheFinishAndKeepItAfterwards() {
     upgraded();
     UpgradeService service = start(manual);
-    assertEquals(5, level());
-    assertEquals(new UpgradeService.Finished(5, FeatureLevel.LATEST), service.finish(CONTEXT));
+    assertEquals(PREVIOUS, level());
+    assertEquals(
+        new UpgradeService.Finished(PREVIOUS, FeatureLevel.LATEST), service.finish(CONTEXT));
     start(manual);
     assertEquals(FeatureLevel.LATEST, level());
   }
@@ -110,13 +112,13 @@ final class UpgradeServiceTest {
   @Test
   void aListenerOfThePreviousReleasePreventsTheFinish() {
     UpgradeService service = upgraded();
-    listener(MemberStatus.State.UP, null);
-    assertRefused(service, "n2 supports only feature level 5");
+    listener(MemberStatus.State.UP, new UpgradeState(PREVIOUS, false, true));
+    assertRefused(service, "n2 supports only feature level " + PREVIOUS);
   }
 
   @Test
   void anIssuerOfAnEarlierReleasePreventsTheFinishUntilItLeaves() {
-    start(() -> CompletableFuture.completedFuture(OptionalInt.of(9)));
+    start(() -> CompletableFuture.completedFuture(OptionalInt.of(PREVIOUS)));
     listener(MemberStatus.State.UP, UPGRADED);
     UpgradeService service = start(manual);
     issuer("i1", Build.current().version());
@@ -125,7 +127,8 @@ final class UpgradeServiceTest {
     assertRefused(service, "issuer i2 runs version 1.0.0, so upgrade or stop it and 1 more");
 
     outdated.forEach(UpgradeServiceTest::leave);
-    assertEquals(new UpgradeService.Finished(9, FeatureLevel.LATEST), service.finish(CONTEXT));
+    assertEquals(
+        new UpgradeService.Finished(PREVIOUS, FeatureLevel.LATEST), service.finish(CONTEXT));
   }
 
   @Test
@@ -134,7 +137,7 @@ final class UpgradeServiceTest {
     issuer("i2", Build.current().version());
     AutomaticUpgrade upgrade = new AutomaticUpgrade(start(automatic), state, () -> true);
     upgrade.poll(Runnable::run);
-    assertEquals(9, level());
+    assertEquals(PREVIOUS, level());
 
     leave(outdated);
     upgrade.poll(Runnable::run);
@@ -147,13 +150,13 @@ final class UpgradeServiceTest {
     Proposer outdated = previousReleaseWithIssuer();
     AutomaticUpgrade upgrade = new AutomaticUpgrade(start(automatic), state, () -> true);
     leave(outdated);
-    for (UpgradeState other : List.of(UPGRADED, new UpgradeState(9, false, true))) {
+    for (UpgradeState other : List.of(UPGRADED, new UpgradeState(PREVIOUS, false, true))) {
       automaticVoterWithListener(MemberStatus.State.UP, other);
       upgrade.poll(Runnable::run);
     }
     automaticVoterWithListener(MemberStatus.State.DOWN, AUTOMATIC);
     upgrade.poll(Runnable::run);
-    assertEquals(9, level());
+    assertEquals(PREVIOUS, level());
 
     automaticVoterWithListener(MemberStatus.State.UP, AUTOMATIC);
     upgrade.poll(Runnable::run);
@@ -174,7 +177,7 @@ final class UpgradeServiceTest {
 
     issuer("i2", "1.0.0");
     attempts.getFirst().run();
-    assertEquals(9, level());
+    assertEquals(PREVIOUS, level());
   }
 
   @Test
@@ -206,7 +209,8 @@ final class UpgradeServiceTest {
   @Test
   void aRepeatedFinishSucceedsWithoutAnEntryEvenIfAMemberIsDown() {
     UpgradeService service = upgraded();
-    assertEquals(new UpgradeService.Finished(5, FeatureLevel.LATEST), service.finish(CONTEXT));
+    assertEquals(
+        new UpgradeService.Finished(PREVIOUS, FeatureLevel.LATEST), service.finish(CONTEXT));
     listener(MemberStatus.State.DOWN, null);
     assertEquals(
         new UpgradeService.Finished(FeatureLevel.LATEST, FeatureLevel.LATEST),
@@ -216,7 +220,8 @@ final class UpgradeServiceTest {
 
   @Test
   void aProcessWaitsUntilItsLevelIsKnown() {
-    Queue<OptionalInt> levels = new ArrayDeque<>(List.of(OptionalInt.empty(), OptionalInt.of(5)));
+    Queue<OptionalInt> levels =
+        new ArrayDeque<>(List.of(OptionalInt.empty(), OptionalInt.of(PREVIOUS)));
     Registration registration =
         registration(proposer(N1), () -> CompletableFuture.completedFuture(levels.remove()));
     CompletableFuture<IncarnationNumber> registered = registration.start();
@@ -224,7 +229,7 @@ final class UpgradeServiceTest {
     assertEquals(List.of(), log.submitted());
     scheduler.passMillis(100);
     assertTrue(registered.isDone());
-    assertEquals(5, level());
+    assertEquals(PREVIOUS, level());
   }
 
   private void assertRefused(UpgradeService service, String reason) {
@@ -236,7 +241,7 @@ final class UpgradeServiceTest {
 
   /** Forms the cluster with the previous release, and restarts the voter with this one. */
   private UpgradeService upgraded() {
-    start(() -> CompletableFuture.completedFuture(OptionalInt.of(5)));
+    start(() -> CompletableFuture.completedFuture(OptionalInt.of(PREVIOUS)));
     listener(MemberStatus.State.UP, UPGRADED);
     return start(manual);
   }
@@ -249,7 +254,7 @@ final class UpgradeServiceTest {
   }
 
   private Proposer previousReleaseWithIssuer() {
-    start(() -> CompletableFuture.completedFuture(OptionalInt.of(9)));
+    start(() -> CompletableFuture.completedFuture(OptionalInt.of(PREVIOUS)));
     automaticVoterWithListener(MemberStatus.State.UP, AUTOMATIC);
     return issuer("i1", "1.0.0");
   }

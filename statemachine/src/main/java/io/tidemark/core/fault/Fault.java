@@ -31,6 +31,8 @@ public record Fault(Cause cause, String detail, @Nullable Throwable thrown) {
     KEY_MISSING(77),
     /** A restore has fenced the cluster, or its archive holds another history. */
     FENCED(78),
+    /** The feature level is too low for this version, and an earlier one still runs. */
+    LEVEL_TOO_LOW(6),
     /** Anything that should not be possible. */
     UNEXPECTED(79);
 

@@ -270,6 +270,12 @@ public final class FeatureLevel {
   /** Enables refusing a token issuer that is known to admit strangers. */
   public static final int SHARED_AUDIENCE_CHECK = 13;
 
+  /**
+   * The lowest level at which a node serves: that of the previous release. Only the core must know
+   * the levels below it, to replay old logs.
+   */
+  public static final int SERVED_MIN = 12;
+
   /** The highest level that this version supports. */
   public static final int LATEST = 13;
 

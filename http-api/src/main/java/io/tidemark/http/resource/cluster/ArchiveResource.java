@@ -79,6 +79,6 @@ final class ArchiveResource {
   }
 
   private ArchiveService archive() {
-    return services.open().archive();
+    return services.operating().archive();
   }
 }

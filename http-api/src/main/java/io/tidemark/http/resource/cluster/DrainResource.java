@@ -52,6 +52,6 @@ final class DrainResource {
   }
 
   private DrainState change(NodeName member, boolean drained, boolean force) {
-    return DrainState.of(services.open().operations().drain(member, drained, force));
+    return DrainState.of(services.operating().operations().drain(member, drained, force));
   }
 }

@@ -122,7 +122,7 @@ final class MembersResource {
   }
 
   private HttpResponse<MemberChangeResponse> apply(MemberChange change) {
-    Changed changed = services.open().membership().change(change);
+    Changed changed = services.operating().membership().change(change);
     return HttpResponse.status(changed.done() ? HttpStatus.OK : HttpStatus.ACCEPTED)
         .body(MemberChangeResponse.of(change.node(), changed));
   }

@@ -36,7 +36,7 @@ final class OperationsResource {
   @RequiresPermission(Permission.MONITOR)
   @EmptyBody
   CommittedEntry commitEntry(Exchange exchange) {
-    return CommittedEntry.of(services.open().operations().commit(exchange.context()));
+    return CommittedEntry.of(services.operating().operations().commit(exchange.context()));
   }
 
   /** Transfer leadership to another voter. */
@@ -46,6 +46,6 @@ final class OperationsResource {
   @Errors({Code.MEMBER_NOT_FOUND, Code.MEMBER_UNFIT})
   Transfer transferLeader(@Body TransferRequest body) {
     Optional<NodeName> to = Optional.ofNullable(body.to()).map(NodeName::new);
-    return Transfer.of(services.open().operations().transferLeadership(to));
+    return Transfer.of(services.operating().operations().transferLeadership(to));
   }
 }

@@ -61,7 +61,7 @@ final class SnapshotResource {
   HttpResponse<?> downloadSnapshot(
       Exchange exchange, @QueryValue(defaultValue = "false") boolean plaintext) {
     responses.negotiate(exchange, List.of(MediaType.APPLICATION_OCTET_STREAM));
-    Backup backup = services.open().backups().backup(exchange.context(), plaintext);
+    Backup backup = services.operating().backups().backup(exchange.context(), plaintext);
     return responses.file(exchange, backup.name(), backup.sizeBytes(), backup.content());
   }
 
@@ -73,6 +73,6 @@ final class SnapshotResource {
   @Errors({Code.MEMBER_NOT_FOUND, Code.SNAPSHOT_RUNNING, Code.SNAPSHOT_FAILED})
   Snapshot takeSnapshot(@PathVariable String name) {
     NodeName member = Requests.member(name);
-    return Snapshot.of(services.open().operations().takeSnapshot(member));
+    return Snapshot.of(services.operating().operations().takeSnapshot(member));
   }
 }

@@ -33,7 +33,7 @@ final class UpgradeResource {
   @Cost(Cost.Size.SMALL)
   @RequiresPermission(Permission.MONITOR)
   Upgrade getUpgrade() {
-    return Upgrade.of(services.open().upgrades().progress());
+    return Upgrade.of(services.operating().upgrades().progress());
   }
 
   /** Finish an upgrade. This raises the feature level, after which a rollback is impossible. */
@@ -44,6 +44,6 @@ final class UpgradeResource {
   @Errors(Code.MEMBER_UNFIT)
   @Irreversible("a version that doesn't support this feature level can't run in the cluster")
   FinishedUpgrade finishUpgrade(Exchange exchange) {
-    return FinishedUpgrade.of(services.open().upgrades().finish(exchange.context()));
+    return FinishedUpgrade.of(services.operating().upgrades().finish(exchange.context()));
   }
 }

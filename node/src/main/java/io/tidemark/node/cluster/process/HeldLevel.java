@@ -14,8 +14,9 @@ import java.util.concurrent.Executor;
 import java.util.function.Function;
 
 /**
- * Announces the cluster's current feature level, so that this process never causes it to rise. The
- * previous release treats such a registration exactly like one of its own.
+ * Announces the cluster's current feature level, so that this process never causes it to rise above
+ * {@link FeatureLevel#SERVED_MIN}. The previous release treats such a registration exactly like one
+ * of its own.
  */
 public final class HeldLevel implements LevelAnnouncement {
 
@@ -57,7 +58,7 @@ public final class HeldLevel implements LevelAnnouncement {
         .thenApplyAsync(
             point ->
                 point instanceof ReplicatedLog.ReadPoint.Reached
-                    ? OptionalInt.of(state.read(choice))
+                    ? OptionalInt.of(Math.max(state.read(choice), FeatureLevel.SERVED_MIN))
                     : OptionalInt.empty(),
             executor)
         .exceptionally(_ -> OptionalInt.empty());
@@ -75,6 +76,6 @@ public final class HeldLevel implements LevelAnnouncement {
     List<Integer> announced = new ArrayList<>(List.of(FeatureLevel.LATEST));
     view.table(IncarnationRecord.TABLE)
         .scanAll((_, process) -> announced.add(process.knownLevel()));
-    return Math.max(level, Collections.min(announced));
+    return Collections.min(announced);
   }
 }

@@ -130,9 +130,9 @@ public final class IssuerFeedService implements IssuerFeed {
 
   private static String refusal(View view, List<Envelope> envelopes, String processNonce) {
     int level = view.cluster().featureLevel();
-    if (level < FeatureLevel.ISSUERS) {
-      return "issuers need feature level %d, the cluster is at %d; start or upgrade every member and finish the upgrade first"
-          .formatted(FeatureLevel.ISSUERS, level);
+    if (level < FeatureLevel.SERVED_MIN) {
+      return "issuers need feature level %d, the cluster is at %d; start every voter with this version"
+          .formatted(FeatureLevel.SERVED_MIN, level);
     }
     for (Envelope envelope : envelopes) {
       if (!IssuerRules.isAllowed(envelope)) {

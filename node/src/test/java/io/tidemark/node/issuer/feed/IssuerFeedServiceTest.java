@@ -120,14 +120,14 @@ final class IssuerFeedServiceTest {
 
   @Test
   void nothingIsAcceptedBeforeTheUpgradeIsFinished() {
-    FakeVoter old = new FakeVoter(FeatureLevel.ISSUERS - 1);
+    FakeVoter old = new FakeVoter(FeatureLevel.SERVED_MIN - 1);
     Command register = new IssuerCommand.Register(NONCE, "h:1", "", "1");
 
     Submission submission = old.propose(NONCE, old.envelope(ISSUER, 0, "", register));
     assertTrue(
         assertInstanceOf(Submission.Refused.class, submission)
             .detail()
-            .contains("finish the upgrade"));
+            .contains("start every voter"));
   }
 
   @Test
