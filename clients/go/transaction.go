@@ -102,7 +102,6 @@ func (t Transaction) IDs(namespace string) []string {
 //   - ctx is done by the time body ends, even if body succeeded.
 //   - The failure is or wraps an [Error], [ErrLeaseLost] or [context.Canceled].
 //   - The transaction was opened more than once, so another worker may be running body.
-//     Clusters below feature level 10 don't detect this.
 //
 // Transact skips body if the transaction has already ended. It returns a committed one without an
 // error, and refuses any other with [CodeTransactionEnded]. It does run body again for one that has

@@ -21,9 +21,4 @@ record KnownState(StateReader state) implements AppliedState {
           return line == null ? 0 : line.highWaterMark();
         });
   }
-
-  @Override
-  public int featureLevel() {
-    return state.read(view -> view.cluster().featureLevel());
-  }
 }

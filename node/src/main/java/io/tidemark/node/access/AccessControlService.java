@@ -11,10 +11,12 @@ import io.tidemark.core.access.AccessCommand;
 import io.tidemark.core.access.AccessOutcome;
 import io.tidemark.core.access.AccessRecord;
 import io.tidemark.core.access.ApiKeyRecord;
+import io.tidemark.core.access.ClusterRoles;
 import io.tidemark.core.access.KeyOfTenant;
 import io.tidemark.core.access.Restrictions;
 import io.tidemark.core.access.Restrictions.Handout;
 import io.tidemark.core.archive.ArchiveRecord;
+import io.tidemark.core.command.Outcome.Rejected;
 import io.tidemark.core.state.View;
 import io.tidemark.core.value.ClusterSecret;
 import io.tidemark.core.value.LogPosition;
@@ -149,7 +151,7 @@ public final class AccessControlService {
       List<String> networks,
       long idsPerSecond,
       Optional<Duration> life) {
-    GrantCheck.requireAllowed(context.tenant(), grants, state.featureLevel());
+    requireAllowed(context.tenant(), grants);
     ApiKeyText key = keyGenerator().generate();
     var asked =
         new AccessCommand.CreateKey(
@@ -166,7 +168,7 @@ public final class AccessControlService {
   /** Gives a key a new secret. The previous secret stays valid during the overlap. */
   public Issued rotateKey(RequestContext context, AccessKeyId id, Duration overlap) {
     ApiKeyRecord stored = state.ungated().read(view -> key(view, context.tenant(), id));
-    GrantCheck.requireAllowed(stored.tenant(), stored.terms().grants(), state.featureLevel());
+    requireAllowed(stored.tenant(), stored.terms().grants());
     handoutsOf(context).requireWithinOwn(Restrictions.of(stored), Handout.NEW_SECRET);
     ApiKeyText key = ApiKeyGenerator.secretFor(id, random);
     return storeKey(context, key, new AccessCommand.RotateKey(id, key.hash(), overlap.toMillis()));
@@ -272,6 +274,14 @@ public final class AccessControlService {
   private static boolean needsArchiving(View view) {
     ArchiveRecord archive = ArchiveRecord.of(view);
     return archive != null && archive.isGated();
+  }
+
+  /** Refuses grants that the tenant may not have. */
+  static void requireAllowed(TenantId tenant, Grants grants) {
+    Rejected misplaced = ClusterRoles.refusal(tenant, grants);
+    if (misplaced != null) {
+      throw ProblemException.of(misplaced);
+    }
   }
 
   private HandoutCheck handoutsOf(RequestContext context) {

@@ -19,11 +19,6 @@ public record StoredTokens(StateReader state) implements TokenState {
   }
 
   @Override
-  public int featureLevel() {
-    return state.read(view -> view.cluster().featureLevel());
-  }
-
-  @Override
   public @Nullable SigningKeyRecord signingKey(AccessKeyId id) {
     return state
         .read(view -> Optional.ofNullable(view.table(SigningKeyRecord.TABLE).get(id)))

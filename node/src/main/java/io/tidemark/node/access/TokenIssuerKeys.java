@@ -149,7 +149,7 @@ final class TokenIssuerKeys {
     UnknownKeys.Moment began = unknownKeys.now();
     PublicKeySelection selection;
     try {
-      selection = PublicKeySelection.of(fetch.at(address), tokens.featureLevel());
+      selection = PublicKeySelection.of(fetch.at(address));
     } catch (PublicKeyFetcher.FailedException e) {
       LOG.warn("issuer {} keeps its old keys: {}", names, e.getMessage());
       return;

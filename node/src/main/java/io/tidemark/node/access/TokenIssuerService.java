@@ -14,7 +14,6 @@ import io.tidemark.core.access.TokenOutcome;
 import io.tidemark.core.command.Outcome.Rejected;
 import io.tidemark.core.value.FeatureLevel;
 import io.tidemark.core.value.LogPosition;
-import io.tidemark.core.value.TenantId;
 import io.tidemark.node.access.AccessControlService.Changed;
 import io.tidemark.node.access.AccessControlService.Propagation;
 import io.tidemark.node.access.jwt.PublicKeySelection;
@@ -67,25 +66,16 @@ public final class TokenIssuerService {
       TokenIssuer requested,
       String given,
       Omitted omitted) {
-    if (!requested.claims().isEmpty()) {
-      state.requireFeatureLevel(
-          FeatureLevel.TOKEN_CLAIMS,
-          current ->
-              "claims need feature level %d, the cluster is at %d; upgrade every member and finish the upgrade first"
-                  .formatted(FeatureLevel.TOKEN_CLAIMS, current));
-    }
+
     new HandoutCheck(state, context.caller())
         .requireWithinOwn(Restrictions.NONE, Handout.TOKEN_ISSUER);
-    int level = tokens.featureLevel();
-    GrantCheck.requireAllowed(context.tenant(), requested.grants(), level);
+    AccessControlService.requireAllowed(context.tenant(), requested.grants());
     TokenIssuer trusted = merged(name, requested, omitted);
     Rejected shared = SharedAudiences.refusal(trusted);
     if (shared != null) {
       throw ProblemException.of(shared);
     }
-    if (level < FeatureLevel.TOKEN_ISSUER_OVERLAP_CHECK) {
-      requireNoOverlap(name, context.tenant(), trusted);
-    }
+
     String from = trusted.keysFrom();
     if (!from.isEmpty() && !PublicKeyFetcher.isAllowed(from)) {
       throw missing("the keys of an issuer are fetched by https only, or by http from localhost");
@@ -99,14 +89,13 @@ public final class TokenIssuerService {
     if (keys.isEmpty()) {
       throw missing("jwks has no public key of kind RSA or EC");
     }
-    PublicKeySelection selection = PublicKeySelection.of(keys, level);
+    PublicKeySelection selection = PublicKeySelection.of(keys);
     if (selection.keys().isEmpty()) {
       throw missing(String.join("; ", selection.warnings()));
     }
-    boolean removesClaims =
-        !omitted.claims() && trusted.claims().isEmpty() && level >= FeatureLevel.TOKEN_CLAIMS;
+    boolean removesClaims = !omitted.claims() && trusted.claims().isEmpty();
     // The core also sees a change that was made since the subjects were read.
-    boolean keepsSubjects = omitted.subjects() && level >= FeatureLevel.KEPT_FIELDS;
+    boolean keepsSubjects = omitted.subjects() && state.featureLevel() >= FeatureLevel.KEPT_FIELDS;
     var committed =
         commands.untilDecided(
             context,
@@ -184,22 +173,13 @@ public final class TokenIssuerService {
       warnings.add(
           "its subjects overlap with those of %s; narrow or remove one of them".formatted(other));
     }
-    int level = tokens.featureLevel();
-    if (tokenIssuer.keys().size() >= TokenIssuerRecord.keysMax(level)) {
+
+    if (tokenIssuer.keys().size() >= TokenIssuerRecord.KEYS_MAX) {
       warnings.add(
           "it is at the limit of %d keys, so further keys of its JWKS are ignored; %s"
-              .formatted(tokenIssuer.keys().size(), PublicKeySelection.advice(level)));
+              .formatted(tokenIssuer.keys().size(), PublicKeySelection.ADVICE));
     }
     return warnings;
-  }
-
-  /** Rejects overlapping subjects at feature levels where the state machine doesn't. */
-  private void requireNoOverlap(TokenIssuerName name, TenantId tenant, TokenIssuer trusted) {
-    state.catchUp();
-    Rejected overlap = TokenIssuerOverlaps.refusal(name, tenant, trusted, tokens.tokenIssuers());
-    if (overlap != null) {
-      throw ProblemException.of(overlap);
-    }
   }
 
   private static ProblemException missing(String detail) {

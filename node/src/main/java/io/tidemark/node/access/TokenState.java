@@ -15,9 +15,6 @@ public interface TokenState {
   /** Returns the cluster id, which is the audience of the cluster's tokens. */
   String clusterId();
 
-  /** Returns the cluster's feature level. */
-  int featureLevel();
-
   /** Returns the signing key with this id, or null if it doesn't exist. */
   @Nullable SigningKeyRecord signingKey(AccessKeyId id);
 

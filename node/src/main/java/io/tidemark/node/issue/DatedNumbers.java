@@ -177,7 +177,7 @@ public final class DatedNumbers {
                       Instant.ofEpochMilli(endMillis),
                       PeriodAdvice.afterEnd(namespace, endMillis, false, now))));
     }
-    Command command = placement.reservation(namespace, count, context.applied()::featureLevel);
+    Command command = placement.reservation(namespace, count);
     long begun = context.ticker().nanos();
     LeaderTracker leaderTracker = context.leaderTracker();
     Proposal proposal =

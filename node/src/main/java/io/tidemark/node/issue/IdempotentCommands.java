@@ -6,7 +6,6 @@ import io.tidemark.core.document.RefKey;
 import io.tidemark.core.line.LineCommand;
 import io.tidemark.core.namespace.NamespaceRecord;
 import io.tidemark.core.state.IdempotencyRecordKey;
-import io.tidemark.core.value.FeatureLevel;
 import io.tidemark.core.value.FieldFault;
 import io.tidemark.core.value.NamespaceKey;
 import io.tidemark.core.value.NamespaceName;
@@ -41,9 +40,6 @@ final class IdempotentCommands {
 
   private final Fingerprints fingerprints = new Fingerprints();
   private final IssuingContext context;
-
-  /** Caches that the cluster has reached feature level 6, which it never leaves. */
-  private volatile boolean registerEnabled;
 
   private final Function<NamespaceKey, @Nullable NamespaceRecord> rules;
 
@@ -107,9 +103,7 @@ final class IdempotentCommands {
   private IdempotentStep ofSequence(IssueRequest request, NamespaceRecord namespace) {
     // A retry keeps its date, even if the template no longer prints one.
     boolean storesDate =
-        request.date() != null
-            && (isDocument(request, namespace) || isKnownKey(request))
-            && hasRegister();
+        request.date() != null && (isDocument(request, namespace) || isKnownKey(request));
     return switch (Placement.of(
         namespace,
         request.date(),
@@ -124,9 +118,7 @@ final class IdempotentCommands {
           yield Finish.with(mistyped);
         }
         LineCommand.ReserveRange reservation =
-            placement
-                .correcting(request.corrects())
-                .reservation(namespace, request.count(), context.applied()::featureLevel);
+            placement.correcting(request.corrects()).reservation(namespace, request.count());
         Command command =
             request.idempotency() instanceof Idempotency.ByRef(String ref)
                 ? new IdempotentCommand.BindRef(ref, reservation)
@@ -140,13 +132,7 @@ final class IdempotentCommands {
     if (namespace == null) {
       return Finish.with(needsNamespace("a ref"));
     }
-    if (!hasRegister()) {
-      return Finish.with(
-          Problem.refused(
-              Problem.Code.UNKNOWN_FEATURE,
-              "below feature level 6 only sequences have refs; use an Idempotency-Key, or upgrade"
-                  + " every member and finish the upgrade first"));
-    }
+
     if (IssuingRules.isImplicit(namespace)) {
       return Finish.with(
           Problem.refused(
@@ -222,13 +208,6 @@ final class IdempotentCommands {
       return null;
     }
     return diskFull != null ? diskFull : shareUsedUp(tenant);
-  }
-
-  private boolean hasRegister() {
-    if (!registerEnabled) {
-      registerEnabled = context.applied().featureLevel() >= FeatureLevel.REGISTER;
-    }
-    return registerEnabled;
   }
 
   private Problem shareUsedUp(TenantId tenant) {

@@ -251,11 +251,6 @@ public final class CachedState implements AppliedState, AccessState, TokenState 
   }
 
   @Override
-  public int featureLevel() {
-    return cluster().featureLevel();
-  }
-
-  @Override
   public String clusterId() {
     return cluster().clusterId();
   }

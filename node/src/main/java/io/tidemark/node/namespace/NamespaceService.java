@@ -10,7 +10,6 @@ import io.tidemark.core.namespace.NamespaceRules;
 import io.tidemark.core.namespace.Precondition;
 import io.tidemark.core.state.EpochFloor;
 import io.tidemark.core.state.View;
-import io.tidemark.core.value.FeatureLevel;
 import io.tidemark.core.value.FieldFault;
 import io.tidemark.core.value.LogPosition;
 import io.tidemark.core.value.NamespaceKey;
@@ -112,9 +111,9 @@ public final class NamespaceService {
       Options options) {
     SequenceForecast.requireKnownZone(name, rule);
     requireSupported(name, rule);
-    EpochCheck.require(state.ungated(), new NamespaceKey(context.tenant(), name), rule);
+
     EpochFloor floor = state.ungated().readLocal(view -> view.cluster().floor());
-    // Only a restored cluster needs the flag, and older members would not understand it.
+    // Only a restored cluster needs the flag.
     boolean asserted = neverIssued && floor.values() > 0;
     if (asserted && !floor.exact()) {
       throw tooOld(name);
@@ -122,9 +121,7 @@ public final class NamespaceService {
     commands.requireReady();
     NamespaceRule zoned = ClosingCheck.inZone(rule);
     closings.require(context.caller(), name, zoned, wall.millis());
-    // Below that level nothing waits, and older members would not understand the flag.
-    boolean immediate =
-        options.immediateRetention() && state.featureLevel() >= FeatureLevel.DELAYED_RETENTION;
+
     return changes.apply(
         context,
         name,
@@ -137,7 +134,8 @@ public final class NamespaceService {
           }
           MergedRule merged = MergedRule.of(stored, zoned, options.omitted());
           var command =
-              new NamespaceCommand.PutNamespace(name, merged.rule(), guard, asserted, immediate);
+              new NamespaceCommand.PutNamespace(
+                  name, merged.rule(), guard, asserted, options.immediateRetention());
           return execute(context, command, stored, merged.kept(), options.dryRun());
         });
   }

@@ -38,12 +38,7 @@ public final class LimitService {
 
   /** Changes limits for the whole cluster. */
   public Status set(RequestContext context, LimitCommand.SetLimits change) {
-    int needed = HistoryLimits.TABLE.featureLevel();
-    state.requireFeatureLevel(
-        needed,
-        _ ->
-            "the limits are fixed below feature level %d; upgrade every member and finish the upgrade first"
-                .formatted(needed));
+
     var set = commands.untilProposed(context, change, LimitOutcome.LimitsSet.class).outcome();
     return state.readLocal(view -> status(view, set.limits()));
   }

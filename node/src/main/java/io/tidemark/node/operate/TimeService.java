@@ -36,15 +36,13 @@ public final class TimeService {
   }
 
   public Status change(RequestContext context, TimeCommand command) {
-    int needed =
-        command.equals(TimeCommand.SetStepLimit.DEFAULT)
-            ? FeatureLevel.CLOCK_LEADS
-            : command.featureLevel();
-    state.requireFeatureLevel(
-        needed,
-        _ ->
-            "this change of replicated time needs feature level %d; upgrade every member and finish the upgrade first"
-                .formatted(needed));
+    if (command.equals(TimeCommand.SetStepLimit.DEFAULT)) {
+      state.requireFeatureLevel(
+          FeatureLevel.CLOCK_LEADS,
+          _ ->
+              "the default step limit needs feature level %d; upgrade every member and finish the upgrade first"
+                  .formatted(FeatureLevel.CLOCK_LEADS));
+    }
     var _ = commands.untilProposed(context, command, TimeOutcome.TimeRunning.class);
     return get();
   }
@@ -52,7 +50,7 @@ public final class TimeService {
   private static Status status(View view) {
     TimeStepRecord step = TimeStepRecord.of(view);
     int level = view.cluster().featureLevel();
-    long limitMillis = level >= TimeStepRecord.TABLE.featureLevel() ? step.limitMillis() : 0;
+    long limitMillis = step.limitMillis();
     return new Status(
         view.cluster().replicatedTimeMillis(),
         step.heldMillis(),

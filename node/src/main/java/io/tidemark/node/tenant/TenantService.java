@@ -6,8 +6,6 @@ import io.tidemark.core.access.AccessOutcome;
 import io.tidemark.core.access.AccessRules;
 import io.tidemark.core.access.TenantLimits;
 import io.tidemark.core.access.TenantRecord;
-import io.tidemark.core.access.TokenIssuerName;
-import io.tidemark.core.access.TokenIssuerRecord;
 import io.tidemark.core.namespace.NamespaceRecord;
 import io.tidemark.core.state.View;
 import io.tidemark.core.tenant.DailyUsage;
@@ -24,7 +22,6 @@ import io.tidemark.node.log.ClientCommands;
 import io.tidemark.node.log.ClusterState;
 import io.tidemark.node.log.TenantCheck;
 import io.tidemark.node.service.request.Caller;
-import io.tidemark.node.service.request.Problem;
 import io.tidemark.node.service.request.ProblemException;
 import io.tidemark.node.service.request.RequestContext;
 import java.util.ArrayList;
@@ -70,9 +67,7 @@ public final class TenantService {
   /** Creates a tenant or changes the limits that are not kept. */
   public TenantChange putTenant(
       RequestContext context, TenantId name, TenantLimits limits, TenantLimits.Kept kept) {
-    if (state.featureLevel() < FeatureLevel.TOKEN_ISSUER_REMOVAL) {
-      requireNoFormerTokenIssuers(name);
-    }
+
     Optional<TenantRecord> stored =
         state.ungated().read(view -> Optional.ofNullable(TenantRecord.of(view, name)));
     var command =
@@ -89,24 +84,6 @@ public final class TenantService {
         committed.outcome().created(),
         inForce.apply(committed.position()),
         previous);
-  }
-
-  /** Protects a new tenant at the feature levels where the state machine doesn't. */
-  private void requireNoFormerTokenIssuers(TenantId name) {
-    List<TokenIssuerName> former =
-        state.read(
-            view ->
-                view.cluster().featureLevel() < FeatureLevel.TOKEN_ISSUER_REMOVAL
-                        && TenantRecord.of(view, name) == null
-                    ? TokenIssuerRecord.namesOf(view, name)
-                    : List.of());
-    if (!former.isEmpty()) {
-      throw ProblemException.refused(
-          Problem.Code.TENANT_IN_USE,
-          ("there was a tenant %s before, whose token issuers %s would have access to the new one;"
-                  + " remove them (tidemark token distrust), or finish the upgrade")
-              .formatted(name, former));
-    }
   }
 
   /** Deletes an empty tenant. */
@@ -129,7 +106,6 @@ public final class TenantService {
 
   /** Begins to erase a deleted tenant. The leader's {@link TenantPurger} does the rest. */
   public TenantStatus purge(RequestContext context, TenantId name) {
-    requireLevel(FeatureLevel.TENANT_STATES);
     var progress =
         commands
             .untilDecided(
@@ -168,7 +144,6 @@ public final class TenantService {
     if (!name.equals(caller.tenant())) {
       requireAllTenants(caller);
     }
-    requireLevel(FeatureLevel.TENANT_USAGE);
     return state.read(
         view -> new Usage(require(view, name, includeDeleted), DailyUsage.of(view, name)));
   }
@@ -176,7 +151,6 @@ public final class TenantService {
   /** Returns a page of the usage of all tenants. The deleted ones still have a last bill to pay. */
   public List<Usage> usageOfAll(Caller caller, @Nullable TenantId after, int limit) {
     requireAllTenants(caller);
-    requireLevel(FeatureLevel.TENANT_USAGE);
     TenantQuery query =
         new TenantQuery(EnumSet.range(TenantState.ACTIVE, TenantState.DELETED), "", after, limit);
     return state.read(
@@ -192,7 +166,6 @@ public final class TenantService {
   }
 
   private TenantChange change(RequestContext context, TenantCommand command) {
-    requireLevel(FeatureLevel.TENANT_STATES);
     var committed = commands.untilDecided(context, command, AccessOutcome.TenantStored.class);
     return new TenantChange(
         committed.outcome().tenant(),
@@ -206,14 +179,6 @@ public final class TenantService {
     if (!caller.grants().allow(Permission.CLUSTER_AUDIT, null)) {
       throw new ProblemException(AccessProblems.of(caller, Permission.CLUSTER_AUDIT, null));
     }
-  }
-
-  private void requireLevel(int needed) {
-    state.requireFeatureLevel(
-        needed,
-        level ->
-            "this needs feature level %d, the cluster is at %d; upgrade every member and finish the upgrade first"
-                .formatted(needed, level));
   }
 
   private static TenantStatus require(View view, TenantId name, boolean includeDeleted) {

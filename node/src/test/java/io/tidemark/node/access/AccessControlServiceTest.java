@@ -272,18 +272,7 @@ final class AccessControlServiceTest {
   }
 
   @Test
-  void rolesThatOlderMembersCannotDecodeNeverReachTheLog() {
-    node.setFeatureLevel(FeatureLevel.CLUSTER_ROLES - 1);
-    var applied = stored().read(view -> view.cluster().applied());
-    for (Role role : List.of(Role.CLUSTER_AUDITOR, Role.BACKUP)) {
-      Problem refused = problemOf(() -> create(root, new Grants(List.of(new Grant(role)))));
-      assertEquals(Problem.Code.UNKNOWN_FEATURE, refused.code());
-    }
-    assertEquals(applied, stored().read(view -> view.cluster().applied()));
-  }
-
-  @Test
-  void aTenantGetsNoNewClusterWideCredentialEvenAtLevel5() {
+  void aTenantKeepsAClusterWideKeyOfLevel5ButGetsNoNewOne() {
     node.setFeatureLevel(FeatureLevel.CLUSTER_ROLES - 1);
     tenants.putTenant(root, ACME, TenantLimits.NONE);
     RequestContext there = new RequestContext(root.caller().in(ACME), "request-2");
@@ -297,6 +286,7 @@ final class AccessControlServiceTest {
         .propose(
             new AccessCommand.CreateKey(old.id(), old.hash(), "", operator, List.of(), 0, 0), there)
         .join();
+    node.setFeatureLevel(FeatureLevel.LATEST);
     assertTrue(by(old).caller().may(Permission.OPERATE, null));
     assertEquals(
         Problem.Code.NOT_ALLOWED,

@@ -124,19 +124,6 @@ final class DeletedTenantTest {
   }
 
   @Test
-  void beforeTheUpgradeTheNameIsRefusedUntilItsTokenIssuersAreRemoved() {
-    deleteAtLevel10();
-
-    Problem refusal = problemOf(() -> create(SHOP));
-    assertEquals(Problem.Code.TENANT_IN_USE, refusal.code());
-    assertTrue(refusal.detail().contains("[shop-sso]"), refusal.detail());
-
-    tokenIssuers.delete(root, new TokenIssuerName("shop-sso"));
-    create(SHOP);
-    assertTrue(caller().isAnonymous());
-  }
-
-  @Test
   void afterTheUpgradeCreatingTheNameRemovesWhatWasLeftBehind() {
     deleteAtLevel10();
     cluster.node.setFeatureLevel(FeatureLevel.LATEST);

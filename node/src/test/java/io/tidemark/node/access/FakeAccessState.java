@@ -15,7 +15,6 @@ import io.tidemark.core.access.TenantRecord;
 import io.tidemark.core.access.TokenIssuerRecord;
 import io.tidemark.core.command.ProposalId;
 import io.tidemark.core.value.ClusterSecret;
-import io.tidemark.core.value.FeatureLevel;
 import io.tidemark.core.value.IncarnationNumber;
 import io.tidemark.core.value.TenantId;
 import io.tidemark.node.service.request.Problem;
@@ -153,11 +152,6 @@ public final class FakeAccessState implements AccessState, TokenState, Freshness
   @Override
   public boolean hasTenants() {
     return !tenants.isEmpty();
-  }
-
-  @Override
-  public int featureLevel() {
-    return FeatureLevel.LATEST;
   }
 
   @Override

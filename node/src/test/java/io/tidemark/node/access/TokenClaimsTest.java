@@ -17,6 +17,7 @@ import io.tidemark.core.access.TenantLimits;
 import io.tidemark.core.access.TokenCommand;
 import io.tidemark.core.access.TokenIssuer;
 import io.tidemark.core.access.TokenIssuerName;
+import io.tidemark.core.value.FeatureLevel;
 import io.tidemark.core.value.TenantId;
 import io.tidemark.node.access.AccessControlService.Propagation;
 import io.tidemark.node.access.jwt.PublishedKeys;
@@ -182,10 +183,19 @@ final class TokenClaimsTest {
   @Test
   void anUpgradeDoesNotWidenAStoredEntry() throws Exception {
     cluster.node.setFeatureLevel(9);
-    assertEquals(
-        Problem.Code.UNKNOWN_FEATURE, problemOf(() -> trust("a", Role.ISSUER, "azp=x")).code());
-    trust("a", Role.ISSUER);
-    cluster.node.setFeatureLevel(10);
+    cluster.byRoot(
+        new TokenCommand.PutTokenIssuer(
+            new TokenIssuerName("a"),
+            new TokenIssuer(
+                ISSUER,
+                "ids",
+                List.of("RS256"),
+                List.of(),
+                "",
+                grants(Role.ISSUER),
+                new RequiredClaims(new TreeMap<>())),
+            PublishedKeys.in(new JWKSet(trustedKey).toString())));
+    cluster.node.setFeatureLevel(FeatureLevel.LATEST);
     cluster.byRoot(
         new TokenCommand.RenewTokenIssuerKeys(
             new TokenIssuerName("a"), 1, PublishedKeys.in(new JWKSet(first).toString())));

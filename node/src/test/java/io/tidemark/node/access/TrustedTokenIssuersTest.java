@@ -1,7 +1,6 @@
 package io.tidemark.node.access;
 
 import static io.tidemark.node.issue.TestingNode.problemOf;
-import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -18,6 +17,7 @@ import io.tidemark.core.access.TenantLimits;
 import io.tidemark.core.access.TokenCommand;
 import io.tidemark.core.access.TokenIssuer;
 import io.tidemark.core.access.TokenIssuerName;
+import io.tidemark.core.value.FeatureLevel;
 import io.tidemark.core.value.TenantId;
 import io.tidemark.node.access.AccessControlService.Changed;
 import io.tidemark.node.access.AccessControlService.Propagation;
@@ -92,7 +92,7 @@ final class TrustedTokenIssuersTest {
                 new TokenIssuerName(name), trusted, PublishedKeys.in(jwks(1))),
             new RequestContext(cluster.rootContext().caller().in(tenant), "r"))
         .join();
-    cluster.node.setFeatureLevel(6);
+    cluster.node.setFeatureLevel(FeatureLevel.LATEST);
   }
 
   private Caller caller(String subject, int keyNumber) throws JOSEException {
@@ -125,14 +125,12 @@ final class TrustedTokenIssuersTest {
   }
 
   @Test
-  void anOverlapIsRefusedBeforeAndAfterTheUpgrade() {
+  void anOverlapIsRefused() {
     put("a", Role.ADMIN, "ops/*", jwks(1));
-    for (int level : List.of(5, 6)) {
-      cluster.node.setFeatureLevel(level);
-      Problem refused = problemOf(() -> put("b", Role.READER, "ops/ann", jwks(1)));
-      assertEquals(Problem.Code.RULE_INVALID, refused.code());
-      assertContains("overlap with those of a", refused.detail());
-    }
+
+    Problem refused = problemOf(() -> put("b", Role.READER, "ops/ann", jwks(1)));
+    assertEquals(Problem.Code.RULE_INVALID, refused.code());
+    assertContains("overlap with those of a", refused.detail());
   }
 
   @Test
@@ -182,34 +180,5 @@ final class TrustedTokenIssuersTest {
     assertContains("refused: long?long?", entry.warnings().getFirst());
     Problem refused = problemOf(() -> put("a", Role.READER, "*", new JWKSet(large).toString()));
     assertContains("more than 1024 characters", refused.detail());
-  }
-
-  @Test
-  void level5Stores16KeysAndARefreshAfterTheUpgradeStoresAll() {
-    putAtLevel5("a", TenantId.DEFAULT, trusted(Role.READER, ISSUER + "/keys"));
-    TokenIssuerKeys refresh =
-        new TokenIssuerKeys(
-            stored,
-            cluster.authorizer.unknownKeys(),
-            () -> true,
-            address -> PublishedKeys.in(jwks(26)),
-            cluster.node.proposer,
-            cluster.node.ticker);
-    refresh.poll();
-    cluster.node.setFeatureLevel(5);
-    cluster.passMillis(600_000);
-    refresh.poll();
-    await().until(() -> stored.tokenIssuers().getFirst().keys().size() == 16);
-    assertContains("upgrade every member", warningsOfFirst());
-
-    cluster.node.setFeatureLevel(6);
-    cluster.passMillis(600_000);
-    await()
-        .until(
-            () -> {
-              refresh.poll();
-              return stored.tokenIssuers().getFirst().keys().size() == 26;
-            });
-    assertEquals("", warningsOfFirst());
   }
 }

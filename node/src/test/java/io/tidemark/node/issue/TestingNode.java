@@ -183,11 +183,6 @@ public final class TestingNode {
     }
 
     @Override
-    public int featureLevel() {
-      return log.store().read(view -> view.cluster().featureLevel());
-    }
-
-    @Override
     public long highWaterMark(LineKey key) {
       return log.store()
           .read(view -> Optional.ofNullable(view.table(LineRecord.TABLE).get(key)))

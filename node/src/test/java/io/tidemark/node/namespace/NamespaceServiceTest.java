@@ -27,17 +27,14 @@ import io.tidemark.core.namespace.Precondition;
 import io.tidemark.core.namespace.SequenceMode;
 import io.tidemark.core.namespace.SequenceRule;
 import io.tidemark.core.namespace.SequenceRule.RangeSize;
-import io.tidemark.core.namespace.SnowflakeRule;
 import io.tidemark.core.state.ClusterRecord;
 import io.tidemark.core.state.EpochFloor;
-import io.tidemark.core.value.FeatureLevel;
 import io.tidemark.core.value.FieldFault;
 import io.tidemark.core.value.IncarnationNumber;
 import io.tidemark.core.value.NamespaceKey;
 import io.tidemark.core.value.NamespaceName;
 import io.tidemark.core.value.PeriodLabel;
 import io.tidemark.core.value.TenantId;
-import io.tidemark.layout.SnowflakePreset;
 import io.tidemark.layout.UuidRendering;
 import io.tidemark.node.cluster.peer.FakePeers;
 import io.tidemark.node.config.Limit;
@@ -79,7 +76,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 final class NamespaceServiceTest {
 
@@ -140,35 +136,6 @@ final class NamespaceServiceTest {
     assertEquals(Problem.Code.UNKNOWN_FEATURE, refusal.code());
     assertEquals(List.of(), noncesOf(NamespaceCommand.PutNamespace.class));
     put(NamespaceRule.of(Kind.ULID), Precondition.none());
-  }
-
-  @Test
-  void anEpochThatAnOlderMemberCouldNotShowIsRefusedBeforeItReachesTheLog() {
-    node.setFeatureLevel(FeatureLevel.FINE_EPOCHS - 1);
-    Problem refusal = problemOf(() -> put(twitterSince(1_577_836_800_123L), Precondition.none()));
-    assertEquals(Problem.Code.UNKNOWN_FEATURE, refusal.code());
-    assertEquals(List.of(), noncesOf(NamespaceCommand.PutNamespace.class));
-  }
-
-  @ParameterizedTest
-  @ValueSource(longs = {1_577_836_800_000L, 1_288_834_974_657L})
-  void aWholeSecondAndThePresetsOwnEpochNeedNoUpgrade(long epochMillis) {
-    node.setFeatureLevel(FeatureLevel.FINE_EPOCHS - 1);
-    assertTrue(put(twitterSince(epochMillis), Precondition.none()).created());
-  }
-
-  @Test
-  void aNamespaceThatAlreadyHasSuchAnEpochCanBeChangedBeforeTheUpgrade() {
-    NamespaceRule rule = twitterSince(1_577_836_800_123L);
-    put(rule, Precondition.none());
-    node.setFeatureLevel(FeatureLevel.FINE_EPOCHS - 1);
-    Change change = put(rule.withRetention(86_400_000), Precondition.none());
-    assertEquals(2, change.namespace().generation());
-  }
-
-  private static NamespaceRule twitterSince(long epochMillis) {
-    SnowflakeRule layout = SnowflakeRule.of(SnowflakePreset.TWITTER.layout()).since(epochMillis);
-    return NamespaceRule.of(Kind.SNOWFLAKE, new Form.LaidOut(layout));
   }
 
   @Test

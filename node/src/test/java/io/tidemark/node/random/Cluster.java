@@ -6,23 +6,16 @@ import io.tidemark.core.ReplicatedState;
 import io.tidemark.core.access.AccessCommand;
 import io.tidemark.core.access.RootKey;
 import io.tidemark.core.access.TenantLimits;
-import io.tidemark.core.command.Command;
 import io.tidemark.core.command.Envelope;
 import io.tidemark.core.command.Outcome;
-import io.tidemark.core.document.IdempotentCommand;
 import io.tidemark.core.incarnation.IncarnationCommand;
-import io.tidemark.core.line.ForeignValue;
-import io.tidemark.core.line.LineCommand;
 import io.tidemark.core.namespace.NamespaceRecord;
 import io.tidemark.core.namespace.SequenceRule;
-import io.tidemark.core.register.RegisterCommand;
 import io.tidemark.core.state.Store;
 import io.tidemark.core.state.TimeStepRecord;
 import io.tidemark.core.state.View;
 import io.tidemark.core.tenant.PurgeRules;
 import io.tidemark.core.time.TimeCommand;
-import io.tidemark.core.transaction.TransactionCommand;
-import io.tidemark.core.value.DocumentDetails;
 import io.tidemark.core.value.FeatureLevel;
 import io.tidemark.core.value.NamespaceKey;
 import io.tidemark.core.value.NodeName;
@@ -42,7 +35,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.stream.Stream;
 
 /** The cluster of one run, with its successors after restores, and what its clients were told. */
 final class Cluster implements AutoCloseable {
@@ -205,12 +197,7 @@ final class Cluster implements AutoCloseable {
   }
 
   private void applied(Envelope envelope, Outcome outcome) {
-    if (log.read(View::cluster).featureLevel() < FeatureLevel.CORRECTIONS
-        && detailsOf(envelope.command())
-            .anyMatch(details -> details.featureLevel() > FeatureLevel.REGISTER)) {
-      throw new Violation(
-          "the previous version can decode every entry before the upgrade", envelope.toString());
-    }
+
     if (outcome instanceof Outcome.Rejected) {
       clock.commandRejected();
     } else {
@@ -221,18 +208,6 @@ final class Cluster implements AutoCloseable {
     chronology.applied(envelope, outcome);
     ledger.noteExpiries(this);
     nodes.values().forEach(node -> node.applied(envelope, outcome));
-  }
-
-  private static Stream<DocumentDetails> detailsOf(Command command) {
-    return switch (command) {
-      case LineCommand.ReserveRange c -> Stream.of(c.details());
-      case IdempotentCommand.BindRef c -> detailsOf(c.reservation());
-      case IdempotentCommand.Execute c -> detailsOf(c.command());
-      case TransactionCommand.Reserve c -> c.wanted().stream().map(item -> item.place().details());
-      case RegisterCommand.Import c -> c.rows().stream().map(row -> row.number().details());
-      case RegisterCommand.Resume c -> c.marks().stream().map(ForeignValue::details);
-      default -> Stream.empty();
-    };
   }
 
   @Override

@@ -5,7 +5,6 @@ import io.tidemark.core.document.RefRecord;
 import io.tidemark.core.namespace.NamespaceRecord;
 import io.tidemark.core.namespace.Numbering;
 import io.tidemark.core.namespace.SequenceRule;
-import io.tidemark.core.value.FeatureLevel;
 import io.tidemark.core.value.NamespaceKey;
 import io.tidemark.node.issue.period.PeriodCalendar;
 import io.tidemark.node.register.document.DocumentService;
@@ -91,10 +90,9 @@ final class IssueSteps {
       NamespaceKey key,
       String text,
       Function<RequestContext, DocumentService.Document> request) {
-    boolean isFinal = client.cluster().hasLevel(FeatureLevel.CONFIRMED_CANCELLATIONS);
+
     client
         .send(key.tenant(), text, request)
-        .filter(_ -> isFinal)
         .ifPresent(document -> client.ledger().cancellations().confirmed(key, document));
   }
 
@@ -166,9 +164,7 @@ final class IssueSteps {
   }
 
   private static void checkDate(Cluster cluster, NamespaceKey key, SequenceRule rule, String ref) {
-    if (cluster.log().read(view -> view.cluster().featureLevel()) < FeatureLevel.DATE_ENDS) {
-      return;
-    }
+
     RefKey refKey = RefKey.of(cluster.issuing(key), ref);
     RefRecord stored =
         cluster

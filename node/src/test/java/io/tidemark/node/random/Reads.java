@@ -8,7 +8,6 @@ import io.tidemark.core.namespace.SequenceRule;
 import io.tidemark.core.state.View;
 import io.tidemark.core.tenant.DailyUsage;
 import io.tidemark.core.value.DocumentId;
-import io.tidemark.core.value.FeatureLevel;
 import io.tidemark.core.value.NamespaceName;
 import io.tidemark.core.value.TenantId;
 import io.tidemark.node.namespace.NamespaceService;
@@ -116,7 +115,7 @@ record Reads(Client client) {
       throw new Violation(
           "a tenant keeps its state", "%s was %s".formatted(tenant, tenants().state(name)));
     }
-    if (client.cluster().hasLevel(FeatureLevel.TENANT_USAGE) && !tenants().isErased(name)) {
+    if (!tenants().isErased(name)) {
       List<DailyUsage> days =
           expect("usage", () -> client.node().tenants.usage(confined(name).caller(), name, true))
               .days();

@@ -14,7 +14,7 @@ record Script(long seed, boolean onDisk, int level, List<Step> steps) {
 
   static Script of(long seed) {
     Dice dice = new Dice(seed);
-    int level = dice.percent(15) ? 6 : FeatureLevel.LATEST;
+    int level = dice.percent(15) ? FeatureLevel.SERVED_MIN : FeatureLevel.LATEST;
     return new Script(
         seed, Math.floorMod(seed, ON_DISK_EVERY) == 0, level, new ScriptWriter(dice).write());
   }

@@ -282,10 +282,5 @@ final class ServedNode {
           .map(LineRecord::highWaterMark)
           .orElse(0L);
     }
-
-    @Override
-    public int featureLevel() {
-      return state.read(view -> view.cluster().featureLevel());
-    }
   }
 }

@@ -20,7 +20,6 @@ import io.tidemark.core.tenant.TenantCommand;
 import io.tidemark.core.tenant.TenantOutcome;
 import io.tidemark.core.transaction.TransactionCommand;
 import io.tidemark.core.transaction.TransactionOutcome;
-import io.tidemark.core.value.FeatureLevel;
 import io.tidemark.core.value.NamespaceName;
 import io.tidemark.core.value.TenantId;
 import io.tidemark.node.register.event.EventService;
@@ -38,7 +37,7 @@ import java.util.stream.Stream;
  * The state of each tenant, what it has created, and what it must be billed for.
  *
  * <ol>
- *   <li>A tenant that reuses a name starts with nothing, from the feature level that promises this.
+ *   <li>A tenant that reuses a name starts with nothing.
  *   <li>A replay returns only what the same tenant has created.
  *   <li>A suspended tenant creates nothing, and no command but its purge acts in a deleted one.
  * </ol>
@@ -110,8 +109,7 @@ final class TenantLedger {
       }
       return;
     }
-    if (cluster.hasLevel(FeatureLevel.TENANT_STATES)
-        && !TenantState.LIVE.contains(state(tenant))
+    if (!TenantState.LIVE.contains(state(tenant))
         && !(command instanceof TenantCommand.PurgeRows)) {
       throw new Violation("nothing acts in a deleted tenant", envelope.toString());
     }
@@ -134,7 +132,7 @@ final class TenantLedger {
 
   /** Records what a response has just acknowledged as new. */
   synchronized void bill(TenantId tenant, long documents, long imported, long transactions) {
-    if (cluster.hasLevel(FeatureLevel.TENANT_USAGE) && documents + imported + transactions > 0) {
+    if (documents + imported + transactions > 0) {
       long day = today();
       DailyUsage before = account(tenant).usage.getOrDefault(day, new DailyUsage(day, 0, 0, 0));
       account(tenant)
@@ -212,7 +210,7 @@ final class TenantLedger {
     }
     if (undeleted) {
       cluster.reached(Coverage.Milestone.UNDELETED);
-    } else if (cluster.hasLevel(FeatureLevel.TENANT_STATES)) {
+    } else {
       if (!account(tenant).possessions.isEmpty()) {
         cluster.reached(Coverage.Milestone.NAME_REUSED);
       }

@@ -5,12 +5,10 @@ import io.tidemark.core.compensation.CompensationCommand;
 import io.tidemark.core.compensation.CompensationKey;
 import io.tidemark.core.compensation.CompensationRecord;
 import io.tidemark.core.compensation.CompensationTurn;
-import io.tidemark.core.state.View;
 import io.tidemark.core.transaction.TransactionAttempts;
 import io.tidemark.core.transaction.TransactionKey;
 import io.tidemark.core.transaction.TransactionRecord;
 import io.tidemark.core.transaction.TransactionState;
-import io.tidemark.core.value.FeatureLevel;
 import io.tidemark.core.value.NamespaceKey;
 import io.tidemark.core.value.NamespaceName;
 import io.tidemark.core.value.TenantId;
@@ -176,9 +174,7 @@ final class TransactionSteps {
       if ((e.isRefusal(Problem.Code.PERIOD_NOT_OPEN)
               || e.isRefusal(Problem.Code.CLOCK_OUT_OF_BOUNDS))
           && client.node().transactions.scope(context, id).namespaces().equals(List.of(key.name()))
-          && client.cluster().namespace(key).orElseThrow().isGapless()
-          && client.cluster().log().read(View::cluster).featureLevel()
-              >= FeatureLevel.LATE_COMMITS) {
+          && client.cluster().namespace(key).orElseThrow().isGapless()) {
         throw new Violation("a gapless transaction outlasts its period", e.problem().detail());
       }
       throw e;
@@ -257,7 +253,6 @@ final class TransactionSteps {
   static Step cancel(Dice dice, String id) {
     TenantId tenant = dice.tenant();
     return client -> {
-      boolean isFinal = client.cluster().hasLevel(FeatureLevel.CONFIRMED_CANCELLATIONS);
       client
           .send(
               tenant,
@@ -266,9 +261,7 @@ final class TransactionSteps {
           .ifPresent(
               status -> {
                 record(client, tenant, status);
-                if (isFinal) {
-                  client.ledger().cancellations().confirmed(tenant, status);
-                }
+                client.ledger().cancellations().confirmed(tenant, status);
               });
     };
   }

@@ -114,9 +114,6 @@ public final class FeatureLevel {
   /** Enables issuers, the nodes without a vote. */
   public static final int ISSUERS = 6;
 
-  /** Enables adding a known member at another address. */
-  public static final int ADDRESS_CHANGES = 6;
-
   /**
    * Enables the checks that keep a rule consistent with what its namespace has stored: former
    * templates, series and acknowledged skips.
@@ -186,9 +183,6 @@ public final class FeatureLevel {
   /** Enables refusing a new correction of a document whose namespace is deleted. */
   public static final int CHECKED_CORRECTIONS = 10;
 
-  /** The leader adds the voters' clocks to a forwarded entry on request. */
-  public static final int LEADER_CLOCKS = 10;
-
   /** Enables a token issuer's required claims, and {@code client_id} in place of an audience. */
   public static final int TOKEN_CLAIMS = 10;
 
@@ -227,9 +221,6 @@ public final class FeatureLevel {
 
   /** Enables counting each tenant's documents, imports and transactions by day. */
   public static final int TENANT_USAGE = 11;
-
-  /** Enables a snowflake epoch with milliseconds, other than that of a preset. */
-  public static final int FINE_EPOCHS = 11;
 
   /** Enables snowflake layouts with more than 22 worker bits. */
   public static final int WIDE_WORKERS = 11;

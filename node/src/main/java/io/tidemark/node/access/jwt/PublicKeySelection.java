@@ -1,7 +1,6 @@
 package io.tidemark.node.access.jwt;
 
 import io.tidemark.core.access.TokenIssuerRecord;
-import io.tidemark.core.value.FeatureLevel;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -13,12 +12,15 @@ import java.util.stream.Collectors;
  */
 public record PublicKeySelection(List<String> keys, List<String> warnings) {
 
+  /** For a token issuer that publishes more keys than can be stored. */
+  public static final String ADVICE = "use a JWKS with only the keys that you need";
+
   /** How many ids a warning names, and how many characters of each: the issuer chooses both. */
   private static final int IDS_MAX = 10;
 
   private static final int ID_LENGTH_MAX = 64;
 
-  public static PublicKeySelection of(List<String> published, int featureLevel) {
+  public static PublicKeySelection of(List<String> published) {
     List<String> fitting = new ArrayList<>();
     List<String> tooLong = new ArrayList<>();
     for (String key : published) {
@@ -30,7 +32,7 @@ public record PublicKeySelection(List<String> keys, List<String> warnings) {
           "keys of more than %d characters are ignored, and their tokens refused: %s"
               .formatted(TokenIssuerRecord.KEY_LENGTH_MAX, ids(tooLong)));
     }
-    int kept = Math.min(fitting.size(), TokenIssuerRecord.keysMax(featureLevel));
+    int kept = Math.min(fitting.size(), TokenIssuerRecord.KEYS_MAX);
     if (kept < fitting.size()) {
       warnings.add(
           "the JWKS has %d keys and the limit is %d; %d are ignored, and their tokens refused: %s; %s"
@@ -39,16 +41,9 @@ public record PublicKeySelection(List<String> keys, List<String> warnings) {
                   kept,
                   fitting.size() - kept,
                   ids(fitting.subList(kept, fitting.size())),
-                  advice(featureLevel)));
+                  ADVICE));
     }
     return new PublicKeySelection(List.copyOf(fitting.subList(0, kept)), List.copyOf(warnings));
-  }
-
-  /** Returns advice for a token issuer that publishes more keys than can be stored. */
-  public static String advice(int featureLevel) {
-    return featureLevel < FeatureLevel.MORE_TOKEN_ISSUER_KEYS
-        ? "upgrade every member to raise the limit to " + TokenIssuerRecord.KEYS_MAX
-        : "use a JWKS with only the keys that you need";
   }
 
   private static String ids(List<String> keys) {

@@ -1,6 +1,5 @@
 package io.tidemark.node.cluster.member;
 
-import io.tidemark.core.value.FeatureLevel;
 import io.tidemark.core.value.Membership;
 import io.tidemark.core.value.NodeName;
 import io.tidemark.node.cluster.peer.MemberChange;
@@ -10,7 +9,6 @@ import java.util.Collection;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeSet;
-import java.util.function.IntSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** Validates and plans a membership change, based on the current members and their health. */
@@ -30,7 +28,7 @@ final class ChangePlan {
   static final long LAG_ENTRIES_MAX = 1_000;
 
   private final NodeName self;
-  private final IntSupplier featureLevel;
+
   private final ClusterAccess cluster;
 
   /** Requests to other nodes that planning needs. Every method may block for a bounded time. */
@@ -94,8 +92,8 @@ final class ChangePlan {
    */
   record Joining(NodeName node, HostPort address, long admittedAtIndex) implements Admission {}
 
-  ChangePlan(NodeName self, IntSupplier featureLevel, ClusterAccess cluster) {
-    this.featureLevel = featureLevel;
+  ChangePlan(NodeName self, ClusterAccess cluster) {
+
     this.self = self;
     this.cluster = cluster;
   }
@@ -189,21 +187,12 @@ final class ChangePlan {
         return new Refused(Verdict.UNFIT, "node %s is at %s already".formatted(other, address));
       }
     }
-    if (known != null && !known.equals(address.toString())) {
-      // An older version would go on counting the votes of whatever runs at the former address.
-      if (featureLevel.getAsInt() < FeatureLevel.ADDRESS_CHANGES) {
-        return new Refused(
-            Verdict.UNFIT,
-            "node %s is, or was, at %s, and a name keeps its address until all voters are upgraded; finish the upgrade, start it there, or give the node at %s another name"
-                .formatted(node, known, address));
-      }
-      if (members.contains(node)) {
-        // 'tidemark member move' recognizes this refusal by its own name.
-        return new Refused(
-            Verdict.UNFIT,
-            "node %s is a member at %s; to change its address, run: tidemark member move %s %s"
-                .formatted(node, known, node, address));
-      }
+    if (known != null && !known.equals(address.toString()) && members.contains(node)) {
+      // 'tidemark member move' recognizes this refusal by its own name.
+      return new Refused(
+          Verdict.UNFIT,
+          "node %s is a member at %s; to change its address, run: tidemark member move %s %s"
+              .formatted(node, known, node, address));
     }
     return members.listeners().size() >= LISTENERS_MAX
             || (known == null && members.addresses().size() >= NAMES_MAX)

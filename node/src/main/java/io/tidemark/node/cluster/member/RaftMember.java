@@ -5,7 +5,6 @@ import io.tidemark.core.access.TokenIssuerName;
 import io.tidemark.core.command.Entry;
 import io.tidemark.core.issuer.IssuerRecord;
 import io.tidemark.core.state.View;
-import io.tidemark.core.value.FeatureLevel;
 import io.tidemark.core.value.IncarnationNumber;
 import io.tidemark.core.value.LogPosition;
 import io.tidemark.core.value.NodeName;
@@ -131,7 +130,6 @@ public final class RaftMember implements LocalMember, AutoCloseable {
             () -> stateMachine.read(view -> view.cluster().members()),
             new ChangePlan(
                 division.self(),
-                () -> stateMachine.read(view -> view.cluster().featureLevel()),
                 new ClusterInspector(
                     division,
                     survey,
@@ -335,7 +333,7 @@ public final class RaftMember implements LocalMember, AutoCloseable {
   @Override
   public Optional<CompletableFuture<Submission>> submitWithLeaderClocks(
       Entry entry, long timeoutMillis) {
-    return isJoining() || read(view -> view.cluster().featureLevel()) < FeatureLevel.LEADER_CLOCKS
+    return isJoining()
         ? Optional.empty()
         : route
             .submitWithLeaderClocks(entry, timeoutMillis)

@@ -4,7 +4,6 @@ import io.tidemark.core.incarnation.IncarnationCommand;
 import io.tidemark.core.state.AgeRecord;
 import io.tidemark.core.state.View;
 import io.tidemark.core.transaction.TransactionDeadline;
-import io.tidemark.core.value.FeatureLevel;
 import io.tidemark.core.value.NodeName;
 import io.tidemark.node.cluster.peer.MembershipChanger;
 import io.tidemark.node.log.Proposal;
@@ -108,9 +107,7 @@ public final class ExtraClockReports {
 
   /** Returns the earliest deadline of an open transaction, if it has passed. */
   private static long overdue(View view, long majorityMillis) {
-    if (view.cluster().featureLevel() < FeatureLevel.ENTRY_CLOCKS) {
-      return NOTHING_DUE; // One node's report can't advance replicated time.
-    }
+
     long ahead = Math.max(0, majorityMillis - view.cluster().replicatedTimeMillis());
     long served = AgeRecord.servedMillis(view) + ahead;
     long[] deadline = {NOTHING_DUE};

@@ -12,7 +12,6 @@ import io.tidemark.core.state.AgeRecord;
 import io.tidemark.core.state.TimeStepRecord;
 import io.tidemark.core.state.View;
 import io.tidemark.core.value.ClockReadings;
-import io.tidemark.core.value.FeatureLevel;
 import io.tidemark.core.value.NamespaceKey;
 import io.tidemark.core.value.NamespaceName;
 import io.tidemark.core.value.WorkerRange;
@@ -187,10 +186,9 @@ public final class LeaseService {
     return lease != null && nextEntryAdvancesTime(view) && remainingMillis(view, lease) <= 0;
   }
 
-  /** Below level 6, time waits for a majority's reports. During a hold, it stands still. */
+  /** During a hold, time stands still. */
   private static boolean nextEntryAdvancesTime(View view) {
-    return view.cluster().featureLevel() >= FeatureLevel.ENTRY_CLOCKS
-        && !TimeStepRecord.of(view).isHeld();
+    return !TimeStepRecord.of(view).isHeld();
   }
 
   private static boolean isHeldByAnother(View view, NamespaceKey key, String holder) {
@@ -230,15 +228,7 @@ public final class LeaseService {
       int bits,
       Duration life,
       @Nullable WorkerRange workers) {
-    if (workers != null && state.featureLevel() < FeatureLevel.WORKER_RANGES) {
-      if (workers.equals(WorkerRange.orAll(null, bits))) {
-        return claimNumber(context, pool, holder, bits, life, null);
-      }
-      throw ProblemException.refused(
-          Problem.Code.UNKNOWN_FEATURE,
-          "workers needs feature level %d; upgrade every member and finish the upgrade first"
-              .formatted(FeatureLevel.WORKER_RANGES));
-    }
+
     NamespaceKey key = new NamespaceKey(context.tenant(), pool);
     PoolRecord stored = state.ungated().findLocal(PoolRecord.TABLE, key).orElse(null);
     WorkerRange range = WorkerRange.orAll(PoolRecord.rangeOf(stored, workers), bits);

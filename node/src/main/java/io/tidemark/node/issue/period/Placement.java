@@ -7,13 +7,11 @@ import io.tidemark.core.namespace.NamespaceRecord;
 import io.tidemark.core.namespace.SequenceRule;
 import io.tidemark.core.value.DocumentDetails;
 import io.tidemark.core.value.DocumentId;
-import io.tidemark.core.value.FeatureLevel;
 import io.tidemark.core.value.NamespaceName;
 import io.tidemark.node.service.DocumentDate;
 import io.tidemark.node.service.request.Problem;
 import io.tidemark.node.service.request.Result;
 import java.util.Optional;
-import java.util.function.IntSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -91,17 +89,8 @@ public record Placement(
         : new Placement(span, details.withCorrects(target), dated, dateEndMillis);
   }
 
-  /** Returns the date's end for a command. Reads the cluster's level only if there is an end. */
-  public long supportedDateEnd(IntSupplier featureLevel) {
-    return dateEndMillis != LineCommand.NO_DATE_END
-            && featureLevel.getAsInt() >= FeatureLevel.DATE_ENDS
-        ? dateEndMillis
-        : LineCommand.NO_DATE_END;
-  }
-
   /** Returns the command that reserves exactly this many values. */
-  public LineCommand.ReserveRange reservation(
-      NamespaceRecord namespace, int count, IntSupplier featureLevel) {
+  public LineCommand.ReserveRange reservation(NamespaceRecord namespace, int count) {
     SequenceRule rule = namespace.sequenceAt(namespace.templateVersion());
     boolean opensOthers = rule.periods().lateMillis() > 0 || rule.numbering().earlyMillis() > 0;
     return new LineCommand.ReserveRange(
@@ -113,6 +102,6 @@ public record Placement(
         span.proposed(),
         dated && opensOthers,
         details,
-        supportedDateEnd(featureLevel));
+        dateEndMillis);
   }
 }

@@ -1,7 +1,6 @@
 package io.tidemark.node.issue.support;
 
 import io.tidemark.core.line.LineKey;
-import io.tidemark.core.value.FeatureLevel;
 
 /** Port: the parts of this node's applied state that generators read. Never blocks. */
 public interface AppliedState {
@@ -14,9 +13,4 @@ public interface AppliedState {
    * applied a higher one.
    */
   long highWaterMark(LineKey line);
-
-  /** Returns the feature level of the cluster. */
-  default int featureLevel() {
-    return FeatureLevel.LATEST;
-  }
 }

@@ -17,7 +17,6 @@ import io.tidemark.core.register.RegisterCommand;
 import io.tidemark.core.register.RegisterOutcome;
 import io.tidemark.core.restore.RestoreCommand.ResumeMatching;
 import io.tidemark.core.state.View;
-import io.tidemark.core.value.FeatureLevel;
 import io.tidemark.core.value.FieldFault;
 import io.tidemark.core.value.NamespaceName;
 import io.tidemark.core.value.NodeName;
@@ -158,7 +157,7 @@ public final class MarkService {
   private Raised raised(
       Raise raise, Raising raising, HighWaterMarkRaised outcome, boolean replayed) {
     NamespaceRecord namespace = raising.namespace();
-    // Redis' SET fails on any warning, also on issuer nodes of earlier releases.
+    // Redis' SET fails on any warning.
     boolean advises = !replayed && !raise.reason().equals(GapRecord.REDIS_SET_REASON);
     return state
         .ungated()
@@ -199,9 +198,7 @@ public final class MarkService {
 
   private Raising raising(RequestContext context, NamespaceName name, Raise raise) {
     commands.requireReady();
-    if (!isPlain(raise)) {
-      requireRegister("a raise with a reason or a series");
-    }
+
     if (raise.reason().equals(GapRecord.REDIS_SET_REASON)) {
       requireRoomForGap(context.tenant());
     }
@@ -322,7 +319,6 @@ public final class MarkService {
       String reason,
       Function<Command, HighWaterMarkRaised> apply) {
     commands.requireReady();
-    requireRegister("continuing after an ID");
     NamespaceRecord namespace =
         state.read(view -> StoredNamespaces.require(view, context.tenant(), name));
     LastId last = state.readLocal(view -> LastId.parse(view, namespace, id));
@@ -335,12 +331,7 @@ public final class MarkService {
           "is longer than the max_length of %d characters; check the ID, or raise max_length"
               .formatted(rule.numbering().maxLength()));
     }
-    if (state.readLocal(view -> wouldBeForgotten(view, namespace, last))) {
-      throw LastId.invalid(
-          id,
-          "is before the rule's start, which feature level 6 can't record; remove start from"
-              + " the rule and try again, or finish the upgrade");
-    }
+
     Command command =
         new LineCommand.SkipValues(
             name,
@@ -379,13 +370,6 @@ public final class MarkService {
     return state.gated(() -> commands.dryRun(context, command, HighWaterMarkRaised.class));
   }
 
-  /** Returns whether the cluster would acknowledge the ID, and leave {@code start} changeable. */
-  private static boolean wouldBeForgotten(View view, NamespaceRecord namespace, LastId last) {
-    return view.cluster().featureLevel() < FeatureLevel.CONSISTENT_RULES
-        && !namespace.isFrozen()
-        && last.mark() <= namespace.sequenceAt(namespace.templateVersion()).start();
-  }
-
   /**
    * Returns whether a namespace is held, and where its lines end.
    *
@@ -409,7 +393,6 @@ public final class MarkService {
   public List<LineEnd> resume(
       RequestContext context, NamespaceName name, List<String> after, boolean dryRun) {
     commands.requireReady();
-    requireRegister("resuming a namespace");
     return holds.resume(
         context,
         name,
@@ -433,14 +416,6 @@ public final class MarkService {
     var committed = commands.untilDecided(context, command, expected);
     peers.applied(committed.position(), IN_FORCE_MILLIS_MAX).join();
     return committed.outcome();
-  }
-
-  private void requireRegister(String feature) {
-    state.requireFeatureLevel(
-        FeatureLevel.REGISTER,
-        level ->
-            "%s needs feature level %d, the cluster is at %d; upgrade every member and finish the upgrade first"
-                .formatted(feature, FeatureLevel.REGISTER, level));
   }
 
   /**

@@ -4,7 +4,6 @@ import io.tidemark.core.encryption.EncryptionCommand;
 import io.tidemark.core.encryption.EncryptionOutcome;
 import io.tidemark.core.encryption.EncryptionRecord;
 import io.tidemark.core.encryption.WrappedKey;
-import io.tidemark.core.value.FeatureLevel;
 import io.tidemark.core.value.NodeName;
 import io.tidemark.crypto.DataKey;
 import io.tidemark.crypto.MasterKey;
@@ -76,11 +75,6 @@ public final class EncryptionService {
 
   /** Encrypts the cluster under this node's primary master key, unless it is encrypted already. */
   public Status enable(RequestContext context) {
-    state.requireFeatureLevel(
-        FeatureLevel.ENCRYPTION,
-        level ->
-            "encryption needs feature level %d, but the cluster is at %d; see: tidemark upgrade status"
-                .formatted(FeatureLevel.ENCRYPTION, level));
     if (state.read(view -> EncryptionRecord.of(view) != null)) {
       return survey(false);
     }

@@ -11,7 +11,6 @@ import io.tidemark.core.compensation.DestinationRecord;
 import io.tidemark.core.compensation.WebhookSecret;
 import io.tidemark.core.state.OneRow;
 import io.tidemark.core.state.View;
-import io.tidemark.core.value.FeatureLevel;
 import io.tidemark.core.value.TenantId;
 import io.tidemark.node.log.ClientCommands;
 import io.tidemark.node.log.StateReader;
@@ -249,10 +248,7 @@ public final class CompensationCalls {
     try {
       HttpPost.Response response = send(key, known);
       status = response.status();
-      if (state.read(view -> view.cluster().featureLevel()) >= FeatureLevel.COMPENSATION_BACKOFF) {
-        retryAfterMillis =
-            RetryAfter.millis(response.retryAfter(), response.date(), wall.instant());
-      }
+      retryAfterMillis = RetryAfter.millis(response.retryAfter(), response.date(), wall.instant());
     } catch (IOException e) {
       detail = shortened(e.getMessage() == null ? e.toString() : e.getMessage());
     }

@@ -56,8 +56,7 @@ public final class CompensationService {
    */
   public CompensationStatus register(
       RequestContext context, String transaction, Compensation call, long attempt) {
-    ScopeCheck.Checked checked =
-        scopes.check(context, transaction, attempt, ScopeCheck.Action.ADD_COMPENSATION);
+    ScopeCheck.Checked checked = scopes.check(context, transaction, attempt);
     return decided(
         context,
         new CompensationCommand.Register(

@@ -3,7 +3,6 @@ package io.tidemark.node.register.document;
 import io.tidemark.core.namespace.NamespaceRecord;
 import io.tidemark.core.state.View;
 import io.tidemark.core.value.DocumentId;
-import io.tidemark.core.value.FeatureLevel;
 import io.tidemark.core.value.NamespaceKey;
 import io.tidemark.core.value.NamespaceName;
 import io.tidemark.core.value.TenantId;
@@ -22,15 +21,12 @@ public record CorrectsCheck(ClusterState state, SequencePrinting printing) {
    */
   public DocumentId resolve(TenantId tenant, DocumentId typed, Predicate<View> isRetry) {
     boolean known =
-        state.featureLevel() >= FeatureLevel.CHECKED_CORRECTIONS
-            && IdLookup.findLocal(state, printing, tenant, typed.namespace(), typed.id())
-                .isPresent();
+        IdLookup.findLocal(state, printing, tenant, typed.namespace(), typed.id()).isPresent();
     return known ? typed : resolveCurrent(tenant, typed, isRetry);
   }
 
   /** Like {@link #resolve}, but always with a linearizable read. */
   DocumentId resolveCurrent(TenantId tenant, DocumentId typed, Predicate<View> isRetry) {
-    DocumentService.requireLevel(state, FeatureLevel.CORRECTIONS, "correcting a document");
     NamespaceName name = typed.namespace();
     String id =
         state.read(

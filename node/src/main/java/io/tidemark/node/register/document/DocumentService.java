@@ -11,7 +11,6 @@ import io.tidemark.core.register.Register;
 import io.tidemark.core.register.RegisterCommand;
 import io.tidemark.core.register.RegisterOutcome;
 import io.tidemark.core.state.View;
-import io.tidemark.core.value.FeatureLevel;
 import io.tidemark.core.value.LogPosition;
 import io.tidemark.core.value.NamespaceKey;
 import io.tidemark.core.value.NamespaceName;
@@ -79,7 +78,6 @@ public final class DocumentService {
           Problem.Code.PAGE_TOKEN_INVALID,
           "that is not a page token of this list; use next_page_token of the previous page");
     }
-    requireLevel(state, FeatureLevel.REGISTER, "listing documents");
     return read(
         context,
         name,
@@ -88,7 +86,6 @@ public final class DocumentService {
 
   /** Cancels the document of a ref. Repeating the request changes nothing. */
   public Document cancel(RequestContext context, NamespaceName name, String ref, String reason) {
-    requireLevel(state, FeatureLevel.REGISTER, "cancelling documents");
     NamespaceRecord namespace =
         state
             .ungated()
@@ -127,7 +124,6 @@ public final class DocumentService {
   /** Cancels the document of a typed ID. Repeating the request changes nothing. */
   public Document cancelById(
       RequestContext context, NamespaceName name, String typed, String reason) {
-    requireLevel(state, FeatureLevel.CANCEL_BY_ID, "cancelling by ID");
     IdLookup.Found found =
         IdLookup.findLocal(state, printing, context.tenant(), name, typed)
             .orElseGet(
@@ -260,15 +256,6 @@ public final class DocumentService {
       throw notFound(namespace, ref);
     }
     return namespace;
-  }
-
-  /** Refuses an action on documents until the cluster has reached a feature level. */
-  public static void requireLevel(ClusterState state, int level, String action) {
-    state.requireFeatureLevel(
-        level,
-        _ ->
-            "%s needs feature level %d; upgrade every member and finish the upgrade first"
-                .formatted(action, level));
   }
 
   private static ProblemException notFound(NamespaceRecord namespace, String ref) {

@@ -8,7 +8,6 @@ import io.tidemark.core.namespace.SequenceRule;
 import io.tidemark.core.register.RegisterCommand;
 import io.tidemark.core.register.RegisterOutcome;
 import io.tidemark.core.state.View;
-import io.tidemark.core.value.FeatureLevel;
 import io.tidemark.core.value.NamespaceName;
 import io.tidemark.core.value.PeriodLabel;
 import io.tidemark.node.issue.StoredNamespaces;
@@ -110,11 +109,6 @@ public final class GapService {
    */
   public Span explain(RequestContext context, NamespaceName name, Span typed, String reason) {
     commands.requireReady();
-    state.requireFeatureLevel(
-        FeatureLevel.GAP_REASONS,
-        level ->
-            "explaining a gap needs feature level %d, the cluster is at %d; upgrade every member and finish the upgrade first"
-                .formatted(FeatureLevel.GAP_REASONS, level));
     NamespaceRecord namespace = sequence(context, name);
     MissingId first =
         state.readLocal(view -> MissingId.parse(view, namespace, printing, "first", typed.first()));

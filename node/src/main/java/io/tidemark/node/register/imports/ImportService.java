@@ -13,7 +13,6 @@ import io.tidemark.core.transaction.IssueScope;
 import io.tidemark.core.transaction.TransactionKey;
 import io.tidemark.core.transaction.TransactionRecord;
 import io.tidemark.core.transaction.TransactionState;
-import io.tidemark.core.value.FeatureLevel;
 import io.tidemark.core.value.FieldFault;
 import io.tidemark.core.value.NamespaceName;
 import io.tidemark.node.issue.StoredNamespaces;
@@ -22,7 +21,6 @@ import io.tidemark.node.log.ClientCommands;
 import io.tidemark.node.log.ClusterState;
 import io.tidemark.node.log.DiskGuard;
 import io.tidemark.node.log.TenantShares;
-import io.tidemark.node.register.document.DocumentService;
 import io.tidemark.node.register.transaction.ScopeCheck;
 import io.tidemark.node.service.request.Problem;
 import io.tidemark.node.service.request.ProblemException;
@@ -65,16 +63,7 @@ public final class ImportService {
    */
   public Imported importDocuments(
       RequestContext context, NamespaceName name, List<Row> rows, boolean dryRun, Mode mode) {
-    DocumentService.requireLevel(state, FeatureLevel.REGISTER, "importing");
-    if (mode == Mode.OVERWRITE) {
-      DocumentService.requireLevel(
-          state, FeatureLevel.IMPORT_OVERWRITES, "importing with overwrite");
-    } else if (mode == Mode.UPDATE) {
-      DocumentService.requireLevel(state, FeatureLevel.IMPORT_UPDATES, "importing with update");
-    }
-    if (rows.stream().anyMatch(row -> !row.corrects().isEmpty())) {
-      DocumentService.requireLevel(state, FeatureLevel.CORRECTIONS, "importing corrects");
-    }
+
     Batch batch = state.read(view -> read(view, context, name, rows, mode));
     RegisterOutcome.Imported counts = run(context, batch, dryRun);
     List<Line> lines =
@@ -133,10 +122,7 @@ public final class ImportService {
     if (!faults.isEmpty()) {
       throw refused(Problem.Code.ID_INVALID, faults);
     }
-    IssueScope scope =
-        view.cluster().featureLevel() < FeatureLevel.IMPORT_UPDATES
-            ? IssueScope.UNSTATED
-            : ScopeCheck.scopeOf(context.caller());
+    IssueScope scope = ScopeCheck.scopeOf(context.caller());
     List<ImportRow> parsed = readings.stream().map(RowReader.Reading::row).toList();
     return new Batch(
         namespace,

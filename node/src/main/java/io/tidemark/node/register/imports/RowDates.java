@@ -3,7 +3,6 @@ package io.tidemark.node.register.imports;
 import io.tidemark.core.namespace.NamespaceRecord;
 import io.tidemark.core.namespace.SequenceRule;
 import io.tidemark.core.value.DocumentDetails;
-import io.tidemark.core.value.FeatureLevel;
 import io.tidemark.node.register.document.SequenceIds;
 import io.tidemark.node.service.DocumentDate;
 import io.tidemark.period.Period;
@@ -24,17 +23,12 @@ final class RowDates {
 
   private final NamespaceRecord namespace;
   private final SequenceRule rule;
-  private final boolean statesDates;
+
   private final Map<String, Optional<DocumentDate>> parsed = new HashMap<>();
 
-  /**
-   * @param statesDates whether the cluster can record a date that is unknown, or differs from the
-   *     ID's
-   */
-  RowDates(NamespaceRecord namespace, boolean statesDates) {
+  RowDates(NamespaceRecord namespace) {
     this.namespace = namespace;
     this.rule = namespace.sequenceAt(namespace.templateVersion());
-    this.statesDates = statesDates;
   }
 
   /**
@@ -58,9 +52,7 @@ final class RowDates {
             () -> id.printed().period().map(period -> period.firstDay().atTime(period.hour(), 0)));
     if (text.isEmpty()) {
       boolean printsDay = earliest.isPresent() && isOnlyDay(id, earliest.get());
-      return printsDay || !statesDates
-          ? asPrinted
-          : asPrinted.withStatedDate(DocumentDetails.UNKNOWN_DATE);
+      return printsDay ? asPrinted : asPrinted.withStatedDate(DocumentDetails.UNKNOWN_DATE);
     }
     DocumentDate given = parse(text, needsHour);
     int hour = given.hour().orElse(earliest.map(LocalDateTime::getHour).orElse(0));
@@ -69,12 +61,7 @@ final class RowDates {
       return new DocumentDetails(
           id.series(), format(date, needsHour || given.hour().isPresent()), id.templateVersion());
     }
-    if (!statesDates) {
-      throw new InvalidRowException(
-          "date",
-          "%s differs from the period or date of the ID; correct one of them, or finish the upgrade to feature level %d first"
-              .formatted(given, FeatureLevel.IMPORT_UPDATES));
-    }
+
     return asPrinted.withStatedDate(given.toString());
   }
 
@@ -108,12 +95,11 @@ final class RowDates {
                     "date", "must be a date from 1971 on, such as 2026-11-30 or 2026-11-30T15"));
   }
 
-  /** Without a zone in the rule, a time counts as written, once the cluster can record any day. */
+  /** Without a zone in the rule, a time counts as written. */
   private Optional<DocumentDate> ofTime(String text, boolean needsHour) {
     try {
       OffsetDateTime time = OffsetDateTime.parse(text);
-      ZoneId zone =
-          statesDates && !rule.namesZone() ? time.getOffset() : ZoneId.of(rule.periods().zone());
+      ZoneId zone = rule.namesZone() ? ZoneId.of(rule.periods().zone()) : time.getOffset();
       return DocumentDate.parse(format(time.atZoneSameInstant(zone).toLocalDateTime(), needsHour));
     } catch (DateTimeException e) {
       return Optional.empty();

@@ -9,7 +9,6 @@ import io.tidemark.core.register.ImportRow;
 import io.tidemark.core.state.View;
 import io.tidemark.core.value.DocumentDetails;
 import io.tidemark.core.value.DocumentId;
-import io.tidemark.core.value.FeatureLevel;
 import io.tidemark.core.value.FieldFault.RowCode;
 import io.tidemark.core.value.NamespaceKey;
 import io.tidemark.core.value.NamespaceName;
@@ -42,7 +41,7 @@ final class RowReader {
   private final SequencePrinting printing;
   private final PeriodCalendar calendar;
   private final long epoch;
-  private final boolean knowsUpdates;
+
   private final boolean overwrites;
   private final SequenceIds ids;
   private final RowDates dates;
@@ -70,8 +69,8 @@ final class RowReader {
     this.printing = printing;
     this.calendar = PeriodCalendar.require(namespace.name(), rule);
     this.epoch = view.cluster().epoch();
-    this.knowsUpdates = view.cluster().featureLevel() >= FeatureLevel.IMPORT_UPDATES;
-    this.dates = new RowDates(namespace, knowsUpdates);
+
+    this.dates = new RowDates(namespace);
     this.ids = new SequenceIds(namespace, printing, this::existingSeries);
     if (rule.hasSeries()) {
       SequenceIds lookup = new SequenceIds(namespace, printing);
@@ -89,11 +88,7 @@ final class RowReader {
           "%s is dated %s, outside the period or date in its ID; such dates are recorded as given"
               .formatted(id.id(), details.statedDate()));
     }
-    if (!knowsUpdates && !row.reason().isEmpty()) {
-      warnings.put(
-          "reason",
-          "reasons are left out until the upgrade is finished; import them again with update then");
-    }
+
     PeriodSpan span =
         id.printed()
             .period()
@@ -131,7 +126,7 @@ final class RowReader {
             row.ref(),
             row.transaction(),
             row.state(),
-            knowsUpdates ? row.reason() : ""));
+            row.reason()));
   }
 
   /** Returns the warnings about the rows that were read. */

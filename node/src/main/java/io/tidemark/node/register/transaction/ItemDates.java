@@ -1,6 +1,5 @@
 package io.tidemark.node.register.transaction;
 
-import io.tidemark.core.line.ReservedCapacity;
 import io.tidemark.core.namespace.NamespaceRecord;
 import io.tidemark.core.namespace.SequenceRule;
 import io.tidemark.core.transaction.TransactionRecord;
@@ -83,7 +82,7 @@ record ItemDates(ClusterState state, BlockingDocuments blocking) {
     Placement placement = place(namespace, item);
     PeriodSpan span = placement.span();
     long expiresMillis = state.replicatedMillis() + life.toMillis();
-    if (rule.resets() && !ReservedCapacity.outlastsPeriod(namespace, state.featureLevel())) {
+    if (rule.resets() && !namespace.isGapless()) {
       long closesMillis = span.window().endMillis() + rule.periods().lateMillis();
       if (closesMillis < expiresMillis) {
         return "period %s of namespace %s closes at %s, before this transaction expires; commit it before then, or increase \"late\" in the rule"
@@ -120,7 +119,7 @@ record ItemDates(ClusterState state, BlockingDocuments blocking) {
   boolean mayClose(RequestContext context, List<Item> items) {
     return items.stream()
         .flatMap(item -> sequenceIfDated(context, item).stream())
-        .anyMatch(namespace -> !ReservedCapacity.outlastsPeriod(namespace, state.featureLevel()));
+        .anyMatch(namespace -> !namespace.isGapless());
   }
 
   /** Adds the document that blocks one of the items to the refusal of its date. */

@@ -8,7 +8,6 @@ import io.tidemark.core.transaction.TransactionItem;
 import io.tidemark.core.transaction.TransactionRecord;
 import io.tidemark.core.value.DocumentDetails;
 import io.tidemark.core.value.DocumentId;
-import io.tidemark.core.value.FeatureLevel;
 import io.tidemark.core.value.NamespaceKey;
 import io.tidemark.core.value.NamespaceName;
 import io.tidemark.core.value.PeriodLabel;
@@ -24,7 +23,6 @@ import io.tidemark.node.service.DocumentDate;
 import io.tidemark.node.service.Idempotency;
 import io.tidemark.node.service.IssueRequest;
 import io.tidemark.node.service.IssuedIds;
-import io.tidemark.node.service.request.Problem;
 import io.tidemark.node.service.request.ProblemException;
 import io.tidemark.node.service.request.RequestContext;
 import java.util.ArrayList;
@@ -44,11 +42,7 @@ record ItemPlaces(ClusterState state, Function<IssueRequest, IssuedIds> generato
   Place toOpen(RequestContext context, Item item) {
     NamespaceRecord namespace =
         state.readLocal(view -> StoredNamespaces.require(view, context.tenant(), item.namespace()));
-    boolean isSequence = namespace.rule().sequence() != null;
-    if (!isSequence || item.date() != null) {
-      requireExtendedItems("a date, or a namespace that is not a sequence,");
-    }
-    if (isSequence) {
+    if (namespace.rule().sequence() != null) {
       return ofSequence(namespace, item.date(), item.series(), state.replicatedMillis());
     }
     if (item.date() != null || !item.series().isEmpty()) {
@@ -119,16 +113,6 @@ record ItemPlaces(ClusterState state, Function<IssueRequest, IssuedIds> generato
         .getFirst();
   }
 
-  /** Refuses a feature while this node is below feature level 6. */
-  void requireExtendedItems(String feature) {
-    if (state.featureLevel() < FeatureLevel.EXTENDED_ITEMS) {
-      throw ProblemException.refused(
-          Problem.Code.UNKNOWN_FEATURE,
-          "%s in a transaction needs feature level 6; upgrade every member and finish the upgrade first"
-              .formatted(feature));
-    }
-  }
-
   private Place ofSequence(
       NamespaceRecord namespace, @Nullable DocumentDate date, String series, long nowMillis) {
     Placement placement = Placement.of(namespace, date, series, nowMillis, true).orThrow();
@@ -139,7 +123,7 @@ record ItemPlaces(ClusterState state, Function<IssueRequest, IssuedIds> generato
         placement.details(),
         placement.dated(),
         List.of(),
-        placement.supportedDateEnd(state::featureLevel));
+        placement.dateEndMillis());
   }
 
   private Place generated(RequestContext context, NamespaceRecord namespace, int count) {

@@ -1,21 +1,17 @@
 package io.tidemark.node.register.transaction;
 
 import io.tidemark.access.Permission;
-import io.tidemark.core.command.Outcome.Rejected;
 import io.tidemark.core.namespace.NamespaceRecord;
 import io.tidemark.core.namespace.SequenceRule;
-import io.tidemark.core.state.View;
 import io.tidemark.core.transaction.IssueScope;
 import io.tidemark.core.transaction.TransactionItem;
 import io.tidemark.core.transaction.TransactionKey;
 import io.tidemark.core.transaction.TransactionRecord;
 import io.tidemark.core.transaction.TransactionState;
-import io.tidemark.core.value.FeatureLevel;
 import io.tidemark.core.value.TenantId;
 import io.tidemark.node.issue.StoredNamespaces;
 import io.tidemark.node.log.ClusterState;
 import io.tidemark.node.service.request.Caller;
-import io.tidemark.node.service.request.ProblemException;
 import io.tidemark.node.service.request.RequestContext;
 import java.util.LinkedHashMap;
 import java.util.Optional;
@@ -49,16 +45,9 @@ final class TransactionLookup {
     return Optional.ofNullable(openings.get(key));
   }
 
-  /** Returns whether the replicated state checks the attempt and the scope of every command. */
-  boolean commandsAreChecked() {
-    return state.featureLevel() >= FeatureLevel.SCOPED_COMMANDS;
-  }
-
   /** Returns whether the replicated state gives the right refusal, so that no lookup is needed. */
   boolean canBeSkipped(String id) {
-    return commandsAreChecked()
-        && TransactionKey.isId(id)
-        && !TransactionIds.mayBeDeleted(id, state.replicatedMillis());
+    return TransactionKey.isId(id) && !TransactionIds.mayBeDeleted(id, state.replicatedMillis());
   }
 
   /**
@@ -92,21 +81,18 @@ final class TransactionLookup {
                   && (!rule.needsDate()
                       || item.isAssigned()
                       || !item.numbers().details().date().isEmpty()
-                      || canDate(view, rule)));
+                      || canDate(rule)));
         });
   }
 
   /** Returns whether a date that this node chooses is either right or rejected. */
-  private static boolean canDate(View view, SequenceRule rule) {
-    boolean zoneIsFixed = rule.namesZone() || rule.resets() || rule.printsDocumentDate();
-    return zoneIsFixed && view.cluster().featureLevel() >= FeatureLevel.DATE_ENDS;
+  private static boolean canDate(SequenceRule rule) {
+    return rule.namesZone() || rule.resets() || rule.printsDocumentDate();
   }
 
   /** Returns the row to authorize a change by. A row that leads to a refusal is confirmed first. */
   Optional<TransactionRecord> toAuthorize(Caller caller, String id) {
-    if (!commandsAreChecked()) {
-      return find(caller.tenant(), id);
-    }
+
     Optional<TransactionRecord> seen = lastSeen(caller.tenant(), id);
     return ScopeCheck.scopeOf(caller).equals(IssueScope.ALL)
         ? seen
@@ -128,16 +114,11 @@ final class TransactionLookup {
   }
 
   /** Refuses a void that the replicated state could not judge. */
-  void requireVoidable(RequestContext context, String id, IssueScope scope) {
-    Optional<TransactionRecord> known = find(context.tenant(), id);
+  void requireVoidable(RequestContext context, String id) {
+    boolean known = find(context.tenant(), id).isPresent();
     long now = state.replicatedMillis();
-    if (known.isEmpty() && TransactionIds.mayBeDeleted(id, now)) {
+    if (!known && TransactionIds.mayBeDeleted(id, now)) {
       throw TransactionIds.missing(id, now);
-    }
-    // Below feature level 6 the command can't carry the scope.
-    Rejected denied = known.isEmpty() ? null : scope.refusal(known.get(), "voiding");
-    if (denied != null) {
-      throw ProblemException.of(denied);
     }
   }
 

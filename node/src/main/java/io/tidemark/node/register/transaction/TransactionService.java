@@ -72,7 +72,7 @@ public final class TransactionService {
   private final DiskGuard disk;
   private final TransactionIds ids;
   private final TransactionLookup lookup;
-  private final AttemptCheck attempts;
+
   private final ScopeCheck scopes;
   private final ItemPlaces places;
   private final ItemDates dates;
@@ -99,7 +99,7 @@ public final class TransactionService {
     this.shares = shares;
     this.disk = disk;
     this.lookup = new TransactionLookup(state.ungated());
-    this.attempts = new AttemptCheck(state.ungated());
+
     this.scopes = new ScopeCheck(state.ungated());
     this.ids = new TransactionIds(random);
     this.printing = new TransactionPrinting(printing);
@@ -135,17 +135,13 @@ public final class TransactionService {
   }
 
   private String idOf(RequestContext context, OpenRequest opening) {
-    if (opening.items().isEmpty()) {
-      places.requireExtendedItems("reserving nothing");
-      if (!(opening.name() instanceof Name.Given)) {
-        // No key from a client has a line break, so this one can't collide with a key for
-        // /generate.
-        return places.ownId(
-            context,
-            opening.name() instanceof Name.ByKey(String key)
-                ? new Idempotency.ByKey("transactions\n" + key)
-                : null);
-      }
+    if (opening.items().isEmpty() && !(opening.name() instanceof Name.Given)) {
+      // No key from a client has a line break, so this one can't collide with a key for /generate.
+      return places.ownId(
+          context,
+          opening.name() instanceof Name.ByKey(String key)
+              ? new Idempotency.ByKey("transactions\n" + key)
+              : null);
     }
     return ids.idOf(opening.name(), context, state.replicatedMillis());
   }
@@ -248,17 +244,10 @@ public final class TransactionService {
    */
   public TransactionStatus commit(
       RequestContext context, String id, boolean afterRestore, long attempt) {
-    ScopeCheck.Checked checked = scopes.check(context, id, attempt, ScopeCheck.Action.COMMIT);
-    TransactionStatus committed =
-        commitLastSeen(context, id, checked)
-            .orElseGet(
-                () -> retryingOnPeriodEnd(() -> commitCurrent(context, id, afterRestore, checked)));
-    // Below feature level 6 it can be opened again between the check and the commit. The caller
-    // must still not take the numbers of that attempt for its own.
-    if (attempt != TransactionAttempts.NONE && committed.attempt() != attempt) {
-      throw ProblemException.of(TransactionAttempts.stale(id, attempt));
-    }
-    return committed;
+    ScopeCheck.Checked checked = scopes.check(context, id, attempt);
+    return commitLastSeen(context, id, checked)
+        .orElseGet(
+            () -> retryingOnPeriodEnd(() -> commitCurrent(context, id, afterRestore, checked)));
   }
 
   /** Commits without a read. Returns empty if this node must catch up first. */
@@ -268,7 +257,7 @@ public final class TransactionService {
       // The command names the attempt that its places were made for, even if the request doesn't.
       return lookup
           .lastSeen(context.tenant(), id)
-          .filter(row -> lookup.commandsAreChecked() && row.state() != TransactionState.UNKNOWN)
+          .filter(row -> row.state() != TransactionState.UNKNOWN)
           .filter(row -> TransactionAttempts.refusal(row, checked.attempt()) == null)
           .map(row -> proposeCommit(context, row, row.attempt(), checked.scope()));
     } catch (ProblemException e) {
@@ -282,10 +271,7 @@ public final class TransactionService {
 
   private TransactionStatus commitCurrent(
       RequestContext context, String id, boolean afterRestore, ScopeCheck.Checked checked) {
-    TransactionRecord known =
-        lookup.commandsAreChecked()
-            ? lookup.requireCurrent(context, id)
-            : lookup.require(context, id);
+    TransactionRecord known = lookup.requireCurrent(context, id);
     Rejected stale = TransactionAttempts.refusal(known, checked.attempt());
     if (stale != null) {
       throw ProblemException.of(stale);
@@ -345,7 +331,7 @@ public final class TransactionService {
     return proposeVoid(context, id, reason, attempt, false);
   }
 
-  /** Like {@link #voidTransaction}, but from feature level 10 on it spares a shared attempt. */
+  /** Like {@link #voidTransaction}, but spares a shared attempt. */
   public TransactionStatus voidUnlessShared(
       RequestContext context, String id, String reason, long attempt) {
     return proposeVoid(context, id, reason, attempt, true);
@@ -355,14 +341,11 @@ public final class TransactionService {
       RequestContext context, String id, String reason, long attempt, boolean unlessShared) {
     IssueScope scope = ScopeCheck.scopeOf(context.caller());
     if (!lookup.canBeSkipped(id)) {
-      lookup.requireVoidable(context, id, scope);
+      lookup.requireVoidable(context, id);
     }
-    IssueScope stated = attempts.isReplicated() ? scope : IssueScope.UNSTATED;
-    long checked = attempts.check(context, id, attempt);
+    long checked = scopes.check(context, id, attempt).attempt();
     return decided(
-        context,
-        new TransactionCommand.VoidTransaction(
-            id, reason, checked, stated, unlessShared && attempts.canBeShared()));
+        context, new TransactionCommand.VoidTransaction(id, reason, checked, scope, unlessShared));
   }
 
   /** Cancels a committed transaction, marking its documents as void. */
@@ -370,8 +353,7 @@ public final class TransactionService {
     if (!lookup.canBeSkipped(id)) {
       var _ = lookup.require(context, id);
     }
-    IssueScope scope =
-        scopes.check(context, id, TransactionAttempts.NONE, ScopeCheck.Action.CANCEL).scope();
+    IssueScope scope = scopes.check(context, id, TransactionAttempts.NONE).scope();
     return decided(context, new TransactionCommand.Cancel(id, reason, scope));
   }
 

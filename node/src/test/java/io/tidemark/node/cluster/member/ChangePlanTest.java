@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.tidemark.core.value.FeatureLevel;
 import io.tidemark.core.value.Membership;
 import io.tidemark.core.value.NodeName;
 import io.tidemark.node.cluster.peer.MemberChange;
@@ -61,7 +60,7 @@ final class ChangePlanTest {
   @Test
   void aRetryMayExpectTheConfigurationFromBeforeTheReplacement() {
     var plan =
-        new ChangePlan(N1, () -> FeatureLevel.LATEST, new OldVoterIsDown())
+        new ChangePlan(N1, new OldVoterIsDown())
             .plan(
                 new MemberChange(MemberChange.Action.REPLACE, OLD, ADDRESS, NEW, 7),
                 Membership.of(Set.of(N1, OLD, NEW), Set.of(), Map.of(NEW, ADDRESS.toString())));
@@ -72,7 +71,7 @@ final class ChangePlanTest {
   @Test
   void theOnlyVoterAddsItsReplacementBeforeItLeaves() {
     var plan =
-        new ChangePlan(OLD, () -> FeatureLevel.LATEST, new OldVoterIsDown())
+        new ChangePlan(OLD, new OldVoterIsDown())
             .plan(
                 new MemberChange(
                     MemberChange.Action.REPLACE, OLD, ADDRESS, NEW, MemberChange.ANY_INDEX),
@@ -86,7 +85,7 @@ final class ChangePlanTest {
       Set<NodeName> voters, Set<NodeName> listeners, @Nullable HostPort address) {
     Map<NodeName, String> addresses = new TreeMap<>();
     voters.forEach(voter -> addresses.put(voter, voter + ":7400"));
-    return new ChangePlan(N1, () -> FeatureLevel.LATEST, new OldVoterIsDown())
+    return new ChangePlan(N1, new OldVoterIsDown())
         .plan(
             new MemberChange(
                 MemberChange.Action.REPLACE, OLD, address, NEW, MemberChange.ANY_INDEX),

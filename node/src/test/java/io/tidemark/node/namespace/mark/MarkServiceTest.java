@@ -15,7 +15,6 @@ import io.tidemark.core.namespace.Numbering;
 import io.tidemark.core.namespace.RestoreHistory;
 import io.tidemark.core.namespace.SequenceMode;
 import io.tidemark.core.namespace.SequenceRule;
-import io.tidemark.core.namespace.SequenceRule.RangeSize;
 import io.tidemark.core.restore.RestoreCommand.ResumeMatching;
 import io.tidemark.core.state.EpochFloor;
 import io.tidemark.core.state.OneRow;
@@ -27,7 +26,6 @@ import io.tidemark.crypto.DataKey;
 import io.tidemark.crypto.MasterKey;
 import io.tidemark.node.cluster.peer.FakePeers;
 import io.tidemark.node.issue.TestingNode;
-import io.tidemark.node.log.FakeLog;
 import io.tidemark.node.namespace.mark.MarkService.Hold;
 import io.tidemark.node.namespace.mark.MarkService.LineEnd;
 import io.tidemark.node.namespace.mark.MarkService.Moved;
@@ -49,7 +47,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -123,20 +120,6 @@ final class MarkServiceTest {
     assertEquals(Code.MARK_NOT_RAISED, problemOf(() -> continueAfter(year + "-0300")).code());
     String detail = problemOf(() -> continueAfter(year + "-0300")).detail();
     assertTrue(detail.contains("already past that ID"), detail);
-  }
-
-  @Test
-  void level6RefusesAnIdThatItWouldForget() {
-    TestingNode older = TestingNode.atLevel(6);
-    older.put(
-        "invoices",
-        SequenceRule.plain(SequenceMode.GAPLESS, 348, 1, 9_999, new RangeSize(100, 100)));
-    MarkService service = TestingMarks.of(older, new FakePeers());
-    String detail = problemOf(() -> service.continueAfter(CONTEXT, NAME, "347", "")).detail();
-    assertTrue(detail.contains("remove start"), detail);
-    assertEquals(
-        new Moved(348, new LineEnd(null, null, "348", 349, "349"), List.of()),
-        service.continueAfter(CONTEXT, NAME, "348", ""));
   }
 
   @Test
@@ -344,23 +327,6 @@ final class MarkServiceTest {
                     .formatted(YearMonth.from(node.clock.instant().atOffset(ZoneOffset.UTC))))),
         marks.resume(CONTEXT, NAME, List.of(id), false));
     assertEquals(8, continueAfter("b/%s-03/009".formatted(year)).from());
-  }
-
-  @Test
-  void nothingNewIsProposedBelowFeatureLevel6() {
-    TestingNode early =
-        new TestingNode("n1", new FakeLog(node.ticker, "n1", "n2"), node.ticker, node.clock);
-    early.put("invoices", SequenceRule.DEFAULT);
-    MarkService service = TestingMarks.of(early, new FakePeers());
-    int proposed = early.log.submitted().size();
-    for (Executable call :
-        List.<Executable>of(
-            () -> service.raise(CONTEXT, NAME, new Raise(Optional.empty(), "", 5, "why"), null),
-            () -> service.continueAfter(CONTEXT, NAME, "5", ""),
-            () -> service.resume(CONTEXT, NAME, List.of(), false))) {
-      assertEquals(Code.UNKNOWN_FEATURE, problemOf(call).code());
-    }
-    assertEquals(proposed, early.log.submitted().size());
   }
 
   @Test

@@ -53,7 +53,7 @@ final class EncryptionServiceTest {
 
   private final FakeMember n1 = new FakeMember();
   private final FakeMember n2 = new FakeMember();
-  private RegisteredLog node = RegisteredLog.atLevel(FeatureLevel.LATEST);
+  private final RegisteredLog node = RegisteredLog.atLevel(FeatureLevel.LATEST);
 
   private static final class FakeMember {
     List<MasterKey> file = List.of(OLD);
@@ -124,12 +124,6 @@ final class EncryptionServiceTest {
         Code.ARCHIVE_UNAVAILABLE,
         problemOf(() -> service().rotate(CONTEXT, KeyKind.MASTER, NEW.id())).code());
     assertEquals(key, status().key());
-  }
-
-  @Test
-  void anUnfinishedUpgradePreventsEnabling() {
-    node = RegisteredLog.atLevel(5);
-    assertEnableRefused(Code.UNKNOWN_FEATURE, "feature level 6");
   }
 
   @Test

@@ -342,10 +342,7 @@ final class DocumentServiceTest {
     assertEquals(
         Code.PAGE_TOKEN_INVALID,
         refused(() -> service.list(CONTEXT, NAME, Filter.ALL, 1, Optional.of("x"))));
-    node.setFeatureLevel(FeatureLevel.REGISTER - 1);
-    assertEquals(Code.UNKNOWN_FEATURE, refused(() -> service.cancel(CONTEXT, NAME, "r1", "")));
-    assertEquals(
-        Code.UNKNOWN_FEATURE, refused(() -> service.list(CONTEXT, NAME, Filter.ALL, 1, none)));
+
     assertEquals(List.of(), node.log.submitted(IdempotentCommand.CancelRef.class));
   }
 

@@ -11,8 +11,6 @@ import io.tidemark.access.Grants;
 import io.tidemark.access.NamePattern;
 import io.tidemark.access.Principal;
 import io.tidemark.access.Role;
-import io.tidemark.core.document.RefKey;
-import io.tidemark.core.document.RefRecord;
 import io.tidemark.core.namespace.Kind;
 import io.tidemark.core.namespace.NamespaceRecord;
 import io.tidemark.core.namespace.NamespaceRule;
@@ -23,9 +21,7 @@ import io.tidemark.core.restore.Restoration;
 import io.tidemark.core.restore.Restoration.Cutoff;
 import io.tidemark.core.restore.Restoration.NamespaceBounds;
 import io.tidemark.core.state.ClusterRecord;
-import io.tidemark.core.state.View;
 import io.tidemark.core.transaction.TransactionCommand;
-import io.tidemark.core.value.FeatureLevel;
 import io.tidemark.core.value.FieldFault;
 import io.tidemark.core.value.NamespaceName;
 import io.tidemark.core.value.PeriodLabel;
@@ -33,7 +29,6 @@ import io.tidemark.core.value.TenantId;
 import io.tidemark.core.value.TimeWindow;
 import io.tidemark.node.issue.TestingNode;
 import io.tidemark.node.log.ClientCommands;
-import io.tidemark.node.log.StateReader;
 import io.tidemark.node.register.imports.ImportService.Imported;
 import io.tidemark.node.register.imports.ImportService.Place;
 import io.tidemark.node.register.imports.ImportService.Row;
@@ -43,7 +38,6 @@ import io.tidemark.node.service.request.Problem;
 import io.tidemark.node.service.request.RequestContext;
 import io.tidemark.period.Reset;
 import java.util.List;
-import java.util.function.Function;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
@@ -54,13 +48,6 @@ class ImportServiceTest {
   private static final SequenceRule GAPLESS = SequenceRule.DEFAULT.withMode(SequenceMode.GAPLESS);
 
   private final TestingNode node = new TestingNode();
-  private final StateReader state =
-      new StateReader() {
-        @Override
-        public <R> R read(Function<? super View, R> query) {
-          return node.log.store().read(query);
-        }
-      };
   private final ImportService service =
       new ImportService(
           new ClientCommands(node.proposer, node.leaderTracker),
@@ -178,35 +165,6 @@ class ImportServiceTest {
       assertEquals(1, fields(() -> send(dryRun, row("8", "b", ""), row("08", "c", ""))).size());
     }
     assertEquals(8, node.highWaterMark(namespace));
-  }
-
-  @Test
-  void beforeTheUpgradeADateMustAgreeWithTheIdInTheRulesZone() {
-    node.setFeatureLevel(FeatureLevel.IMPORT_UPDATES - 1);
-    NamespaceRecord namespace = put("{date:yyyy-MM}-{seq:3}", Reset.YEARLY);
-
-    Executable refused =
-        () ->
-            send(
-                false,
-                row("2025-02-001", "a", "2024-02-01"),
-                row("2025-02-002", "b", "2025-03-01"),
-                row("2025-02-003", "c", "01/02/2025"),
-                row("Total", "d", ""));
-    assertEquals(
-        List.of("documents[0].date", "documents[1].date", "documents[2].date", "documents[3].id"),
-        fields(refused));
-
-    assertEquals(
-        imported(1, new Place("2025-02-001", "2025", 1)),
-        send(false, row("2025-02-001", "a", "2025-01-31T23:30:00Z")));
-    assertEquals(
-        List.of("2025-02-01"),
-        state.read(
-            view -> {
-              RefRecord stored = view.table(RefRecord.TABLE).get(RefKey.of(namespace, "a"));
-              return stored == null ? List.of() : List.of(stored.details().date());
-            }));
   }
 
   @Test

@@ -6,7 +6,6 @@ import io.tidemark.core.namespace.Numbering;
 import io.tidemark.core.namespace.SequenceMode;
 import io.tidemark.core.namespace.SequenceRule;
 import io.tidemark.core.transaction.TransactionAttempts;
-import io.tidemark.core.value.FeatureLevel;
 import io.tidemark.core.value.NamespaceName;
 import io.tidemark.node.issue.IdGenerators;
 import io.tidemark.node.issue.IssuingService;
@@ -107,15 +106,6 @@ final class DateEndTest {
     reachMidnight();
     open(new Item(NAME, 1, true, null, ""), dated);
     assertEquals(List.of("20260102-1", "20260101-1"), commit());
-  }
-
-  @Test
-  void commandsHaveNoDateEndBeforeTheUpgrade() {
-    node.setFeatureLevel(FeatureLevel.DATE_ENDS - 1);
-    node.put(NAME.value(), RULE);
-    assertEquals("20260101-1", number("a", true));
-    open(new Item(NAME, 1, false, null, ""));
-    assertEquals(List.of("20260101-2"), commit());
   }
 
   /** Replicated time follows only with the next entry. */

@@ -12,15 +12,12 @@ import io.tidemark.access.NamePattern;
 import io.tidemark.access.Principal;
 import io.tidemark.access.Role;
 import io.tidemark.core.compensation.Compensation;
-import io.tidemark.core.compensation.CompensationCommand;
 import io.tidemark.core.compensation.DestinationRecord;
 import io.tidemark.core.compensation.WebhookSecret;
 import io.tidemark.core.namespace.SequenceMode;
 import io.tidemark.core.namespace.SequenceRule;
 import io.tidemark.core.transaction.TransactionAttempts;
-import io.tidemark.core.transaction.TransactionCommand;
 import io.tidemark.core.transaction.TransactionState;
-import io.tidemark.core.value.FeatureLevel;
 import io.tidemark.core.value.NamespaceKey;
 import io.tidemark.core.value.NamespaceName;
 import io.tidemark.core.value.TenantId;
@@ -37,8 +34,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** Calls the services as a request does that was authorized before its target existed. */
 final class ScopeCheckTest {
@@ -91,10 +86,8 @@ final class ScopeCheckTest {
                     new Name.Given("a"), List.of(item), "", Duration.ofMinutes(1), List.of())));
   }
 
-  @ParameterizedTest
-  @ValueSource(ints = {5, 6, FeatureLevel.SCOPED_COMMANDS})
-  void onlyACallerOfItsNamespacesChangesATransaction(int level) {
-    node.setFeatureLevel(level);
+  @Test
+  void onlyACallerOfItsNamespacesChangesATransaction() {
     open();
     assertRefused(
         Problem.Code.NOT_ALLOWED,
@@ -115,29 +108,6 @@ final class ScopeCheckTest {
     assertRefused(Problem.Code.NOT_ALLOWED, () -> transactions.cancel(TICKETS, "a", ""));
     assertEquals(
         TransactionState.CANCELLED, granted(() -> transactions.cancel(INVOICES, "a", "")).state());
-  }
-
-  @Test
-  void withoutAScopeACommandIsProposedOnlyForTheAttemptThatWasChecked() {
-    node.setFeatureLevel(6);
-    assertRefused(
-        Problem.Code.TRANSACTION_NOT_FOUND,
-        () -> compensations.register(INVOICES, "a", CALL, TransactionAttempts.NONE));
-    granted(() -> transactions.voidTransaction(TICKETS, "a", "", TransactionAttempts.NONE));
-    assertRefused(
-        Problem.Code.TRANSACTION_ENDED,
-        () -> transactions.commit(TICKETS, "a", false, TransactionAttempts.NONE));
-    long attempt = open().attempt();
-    assertRefused(Problem.Code.TRANSACTION_ENDED, () -> transactions.cancel(INVOICES, "a", ""));
-    granted(() -> transactions.commit(INVOICES, "a", false, TransactionAttempts.NONE));
-
-    assertEquals(List.of(), node.log.submitted(CompensationCommand.Register.class));
-    assertEquals(List.of(), node.log.submitted(TransactionCommand.Cancel.class));
-    assertEquals(
-        List.of(attempt),
-        node.log.submitted(TransactionCommand.Commit.class).stream()
-            .map(TransactionCommand::attempt)
-            .toList());
   }
 
   @Test

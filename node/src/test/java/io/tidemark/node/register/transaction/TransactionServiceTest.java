@@ -12,9 +12,7 @@ import io.tidemark.core.namespace.SequenceMode;
 import io.tidemark.core.namespace.SequenceRule;
 import io.tidemark.core.state.View;
 import io.tidemark.core.transaction.TransactionAttempts;
-import io.tidemark.core.transaction.TransactionCommand;
 import io.tidemark.core.transaction.TransactionState;
-import io.tidemark.core.value.FeatureLevel;
 import io.tidemark.core.value.LogPosition;
 import io.tidemark.core.value.NamespaceName;
 import io.tidemark.core.value.TenantId;
@@ -44,8 +42,6 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 final class TransactionServiceTest {
 
@@ -293,10 +289,8 @@ final class TransactionServiceTest {
     assertEquals(Optional.empty(), second.nextPageToken());
   }
 
-  @ParameterizedTest
-  @ValueSource(ints = {FeatureLevel.TRANSACTION_ATTEMPTS - 1, FeatureLevel.TRANSACTION_ATTEMPTS})
-  void anAttemptIsCheckedAtEveryLevelButLoggedOnlyWhenAllMembersUnderstandIt(int level) {
-    node.setFeatureLevel(level);
+  @Test
+  void aStaleAttemptIsRefused() {
     long attempt = reserve("a", true).attempt();
     long stale = attempt - 1;
     assertEquals(
@@ -309,12 +303,6 @@ final class TransactionServiceTest {
         code(() -> service.voidTransaction(CONTEXT, "b", "", stale)));
     assertEquals(attempt, granted(() -> service.commit(CONTEXT, "a", false, attempt)).attempt());
     granted(() -> service.voidTransaction(CONTEXT, "b", "", TransactionAttempts.NONE));
-
-    assertEquals(
-        level, node.log.submitted(TransactionCommand.Commit.class).getFirst().featureLevel());
-    assertEquals(
-        level,
-        node.log.submitted(TransactionCommand.VoidTransaction.class).getFirst().featureLevel());
   }
 
   @Test
@@ -329,15 +317,5 @@ final class TransactionServiceTest {
     assertEquals(
         Problem.Code.TRANSACTION_ENDED,
         code(() -> service.reserve(CONTEXT, opening(new Name.Given("a"), false))));
-  }
-
-  @Test
-  void belowLevel10EveryVoidIsFinal() {
-    node.setFeatureLevel(FeatureLevel.SHARED_ATTEMPTS - 1);
-    reserve("a", false);
-    long attempt = reserve("a", false).attempt();
-    assertEquals(
-        TransactionState.VOIDED,
-        granted(() -> service.voidUnlessShared(CONTEXT, "a", "", attempt)).state());
   }
 }

@@ -171,9 +171,8 @@ final class YearEndTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"MONOTONIC,10", "RANGE,10", "GAPLESS,9"})
-  void otherModesAndLevelsWarnAtTheOpening(SequenceMode mode, int level) {
-    node.setFeatureLevel(level);
+  @CsvSource({"MONOTONIC", "RANGE"})
+  void otherModesWarnAtTheOpening(SequenceMode mode) {
     put(YEARLY.withMode(mode));
     assertTrue(open("t", "2026-12-31").warnings().getFirst().contains("closes at 2027-01-01"));
     passUntil(NEW_YEAR);

@@ -4,7 +4,6 @@ import io.tidemark.core.archive.ArchiveCommand;
 import io.tidemark.core.archive.ArchiveMode;
 import io.tidemark.core.archive.ArchiveOutcome.ArchiveSet;
 import io.tidemark.core.archive.ArchiveRecord;
-import io.tidemark.core.value.FeatureLevel;
 import io.tidemark.node.log.ClientCommands;
 import io.tidemark.node.log.ClusterState;
 import io.tidemark.node.recovery.archive.ArchiveControl;
@@ -104,11 +103,6 @@ public final class ArchiveService {
    * @param mode null to keep the mode of an enabled archive
    */
   public Status enable(RequestContext context, @Nullable ArchiveMode mode) {
-    state.requireFeatureLevel(
-        FeatureLevel.ARCHIVE,
-        level ->
-            "the archive needs feature level %d, but the cluster is at %d; see: tidemark upgrade status"
-                .formatted(FeatureLevel.ARCHIVE, level));
     Status status = status();
     if (status.mode() == ArchiveMode.OFF) {
       ArchiveSet enabled = propose(context, new ArchiveCommand.Enable(control.prepare()));

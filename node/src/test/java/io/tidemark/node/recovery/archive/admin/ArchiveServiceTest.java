@@ -7,7 +7,6 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.tidemark.core.archive.ArchiveMode;
-import io.tidemark.core.value.FeatureLevel;
 import io.tidemark.core.value.TenantId;
 import io.tidemark.node.issue.TestingNode;
 import io.tidemark.node.log.ClientCommands;
@@ -81,13 +80,6 @@ final class ArchiveServiceTest {
     writer.problem = Problem.refused(Problem.Code.MEMBER_UNFIT, "n2 has another directory");
     assertEquals(writer.problem, problemOf(() -> service.enable(CONTEXT, null)));
     assertEquals(ArchiveMode.OFF, service.status().mode());
-  }
-
-  @Test
-  void theUpgradeMustBeFinishedFirst() {
-    node.setFeatureLevel(FeatureLevel.ARCHIVE - 1);
-    assertEquals(
-        Problem.Code.UNKNOWN_FEATURE, problemOf(() -> service.enable(CONTEXT, null)).code());
   }
 
   @Test

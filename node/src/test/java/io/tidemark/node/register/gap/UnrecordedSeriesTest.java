@@ -1,6 +1,5 @@
 package io.tidemark.node.register.gap;
 
-import static io.tidemark.node.issue.TestingNode.problemOf;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.tidemark.core.line.ForeignValue;
@@ -11,6 +10,7 @@ import io.tidemark.core.namespace.SequenceRule;
 import io.tidemark.core.register.ImportRow;
 import io.tidemark.core.register.RegisterCommand;
 import io.tidemark.core.value.DocumentDetails;
+import io.tidemark.core.value.FeatureLevel;
 import io.tidemark.core.value.NamespaceName;
 import io.tidemark.core.value.PeriodLabel;
 import io.tidemark.core.value.TimeWindow;
@@ -18,7 +18,6 @@ import io.tidemark.node.issue.TestingNode;
 import io.tidemark.node.log.ClientCommands;
 import io.tidemark.node.log.ScanThread;
 import io.tidemark.node.register.line.LineService;
-import io.tidemark.node.service.request.Problem;
 import io.tidemark.node.service.request.RequestContext;
 import io.tidemark.period.Reset;
 import java.util.List;
@@ -27,8 +26,8 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Gaps and series in a cluster at feature level 6. */
-final class UnfinishedUpgradeTest {
+/** Gaps and series that were recorded at feature level 6. */
+final class UnrecordedSeriesTest {
 
   private static final RequestContext CONTEXT = RequestContext.ofNode();
   private static final NamespaceName NAME = new NamespaceName("invoices");
@@ -58,6 +57,7 @@ final class UnfinishedUpgradeTest {
             NAME,
             namespace.generation(),
             List.of(new ImportRow(value, 0, "a", "", ImportRow.State.UNSTATED))));
+    node.setFeatureLevel(FeatureLevel.LATEST);
   }
 
   @Test
@@ -71,16 +71,5 @@ final class UnfinishedUpgradeTest {
         2,
         gaps.report(CONTEXT, NAME, new GapSelection(null, "A", null, null), 10, Optional.empty())
             .unexplained());
-  }
-
-  @Test
-  void explainingIsRefusedBeforeItReachesTheLog() {
-    int proposed = node.log.submitted().size();
-
-    Problem problem =
-        problemOf(() -> gaps.explain(CONTEXT, NAME, new GapService.Span("A/1", "A/2"), "lost"));
-
-    assertEquals(Problem.Code.UNKNOWN_FEATURE, problem.code());
-    assertEquals(proposed, node.log.submitted().size());
   }
 }
