@@ -8,7 +8,6 @@ import io.tidemark.tools.client.ApiResult;
 import io.tidemark.tools.client.ClientOptions;
 import io.tidemark.tools.output.Columns;
 import io.tidemark.tools.output.CommandOutput;
-import io.tidemark.tools.output.NewRoute;
 import io.tidemark.tools.output.Pages;
 import java.util.ArrayList;
 import java.util.List;
@@ -45,9 +44,9 @@ final class ApiKeyNamesCommand implements Callable<Integer> {
     for (String principal : principals) {
       path = Pages.withParameter(path, "principal", principal);
     }
-    ApiResult result = NewRoute.send(client, ApiCall.get(path));
+    ApiResult result = client.call(ApiCall.get(path));
     if (!(result instanceof ApiResult.Response response) || !response.succeeded()) {
-      return NewRoute.print(spec, result);
+      return CommandOutput.print(spec, result);
     }
     Map<String, String> names =
         response.as(PrincipalList.class).principals().stream()

@@ -8,7 +8,6 @@ import io.tidemark.tools.client.ClientOptions;
 import io.tidemark.tools.client.Failure;
 import io.tidemark.tools.output.Columns;
 import io.tidemark.tools.output.CommandOutput;
-import io.tidemark.tools.output.NewRoute;
 import io.tidemark.tools.output.Pages;
 import java.util.List;
 import java.util.Objects;
@@ -35,9 +34,9 @@ public final class WhoamiCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    ApiResult result = NewRoute.send(client, ApiCall.get("/v1/caller"));
+    ApiResult result = client.call(ApiCall.get("/v1/caller"));
     if (!(result instanceof ApiResult.Response response) || !response.succeeded()) {
-      return NewRoute.print(spec, result);
+      return CommandOutput.print(spec, result);
     }
     CallerIdentity caller = response.as(CallerIdentity.class);
     String principal = Objects.requireNonNullElse(caller.principal(), "anonymous");

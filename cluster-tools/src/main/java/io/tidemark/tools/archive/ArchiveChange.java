@@ -7,7 +7,6 @@ import io.tidemark.tools.client.ApiResult;
 import io.tidemark.tools.client.ClientOptions;
 import io.tidemark.tools.client.Failure;
 import io.tidemark.tools.output.CommandOutput;
-import io.tidemark.tools.output.NewRoute;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
@@ -49,8 +48,7 @@ final class ArchiveChange {
   }
 
   ApiResult send(String action, Record body) {
-    return NewRoute.send(
-        client,
+    return client.call(
         ApiCall.idempotent("POST", ReportOutput.PATH + "/" + action, body)
             .withResponseTimeout(RESPONSE_MILLIS_MAX));
   }

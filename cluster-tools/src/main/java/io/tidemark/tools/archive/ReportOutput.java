@@ -11,7 +11,6 @@ import io.tidemark.tools.client.ApiResult;
 import io.tidemark.tools.client.ClientOptions;
 import io.tidemark.tools.output.Columns;
 import io.tidemark.tools.output.CommandOutput;
-import io.tidemark.tools.output.NewRoute;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
@@ -25,7 +24,7 @@ final class ReportOutput {
   private ReportOutput() {}
 
   static ApiResult fetch(ClientOptions client) {
-    return NewRoute.send(client, ApiCall.get(PATH));
+    return client.call(ApiCall.get(PATH));
   }
 
   /** Returns the report in a result, or null if the request failed. */
@@ -39,7 +38,7 @@ final class ReportOutput {
   static int print(CommandSpec spec, ClientOptions client, ApiResult result) {
     ArchiveReport report = reportIn(result);
     if (report == null || client.output() == ClientOptions.Output.JSON) {
-      return NewRoute.print(spec, result);
+      return CommandOutput.print(spec, result);
     }
     CommandOutput.print(
         spec,

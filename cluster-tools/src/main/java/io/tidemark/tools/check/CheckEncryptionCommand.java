@@ -7,7 +7,6 @@ import io.tidemark.http.api.cluster.EncryptionStatus;
 import io.tidemark.tools.client.ApiCall;
 import io.tidemark.tools.client.ApiResult;
 import io.tidemark.tools.client.ClientOptions;
-import io.tidemark.tools.output.NewRoute;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -33,7 +32,7 @@ final class CheckEncryptionCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    ApiResult result = NewRoute.send(client, ApiCall.get("/v1/cluster/encryption"));
+    ApiResult result = client.call(ApiCall.get("/v1/cluster/encryption"));
     CheckResult checked =
         result instanceof ApiResult.Response response && response.succeeded()
             ? ClusterChecks.encryption(response.as(EncryptionStatus.class))

@@ -9,7 +9,6 @@ import io.tidemark.tools.client.ApiResult;
 import io.tidemark.tools.client.ClientOptions;
 import io.tidemark.tools.output.Columns;
 import io.tidemark.tools.output.CommandOutput;
-import io.tidemark.tools.output.NewRoute;
 import io.tidemark.tools.output.Pages;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -36,9 +35,9 @@ final class ClusterFindingsCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    ApiResult result = NewRoute.send(client, ApiCall.get("/v1/cluster/findings"));
+    ApiResult result = client.call(ApiCall.get("/v1/cluster/findings"));
     if (!(result instanceof ApiResult.Response response) || !response.succeeded()) {
-      return NewRoute.print(spec, result);
+      return CommandOutput.print(spec, result);
     }
     Findings findings = response.as(Findings.class);
     List<List<String>> rows = new ArrayList<>();

@@ -6,8 +6,8 @@ import io.tidemark.server.command.ExitCode;
 import io.tidemark.tools.client.ApiCall;
 import io.tidemark.tools.client.ApiResult;
 import io.tidemark.tools.client.ClientOptions;
+import io.tidemark.tools.output.CommandOutput;
 import io.tidemark.tools.output.ConfirmationPrompt;
-import io.tidemark.tools.output.NewRoute;
 import java.time.Instant;
 import java.util.Objects;
 import java.util.concurrent.Callable;
@@ -43,9 +43,9 @@ final class ClusterTimeAcceptCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    ApiResult result = NewRoute.send(client, ApiCall.get(ClusterTimeCommand.PATH));
+    ApiResult result = client.call(ApiCall.get(ClusterTimeCommand.PATH));
     if (!(result instanceof ApiResult.Response response) || !response.succeeded()) {
-      return NewRoute.print(spec, result);
+      return CommandOutput.print(spec, result);
     }
     ClusterTime time = response.as(ClusterTime.class);
     Instant held = time.heldTime();
@@ -64,6 +64,6 @@ final class ClusterTimeAcceptCommand implements Callable<Integer> {
             "POST",
             ClusterTimeCommand.PATH + "/accept",
             new AcceptTimeRequest(Objects.requireNonNullElse(confirmed, held)));
-    return ClusterTimeCommand.print(spec, client, NewRoute.send(client, call));
+    return ClusterTimeCommand.print(spec, client, client.call(call));
   }
 }

@@ -7,7 +7,6 @@ import io.tidemark.tools.client.ApiResult;
 import io.tidemark.tools.client.ClientOptions;
 import io.tidemark.tools.output.Columns;
 import io.tidemark.tools.output.CommandOutput;
-import io.tidemark.tools.output.NewRoute;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.Callable;
@@ -31,13 +30,13 @@ final class ClusterTimeCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    return print(spec, client, NewRoute.send(client, ApiCall.get(PATH)));
+    return print(spec, client, client.call(ApiCall.get(PATH)));
   }
 
   /** Prints the time in a response, and returns the exit code. */
   static int print(CommandSpec spec, ClientOptions client, ApiResult result) {
     if (!(result instanceof ApiResult.Response response) || !response.succeeded()) {
-      return NewRoute.print(spec, result);
+      return CommandOutput.print(spec, result);
     }
     ClusterTime time = response.as(ClusterTime.class);
     List<List<String>> rows =

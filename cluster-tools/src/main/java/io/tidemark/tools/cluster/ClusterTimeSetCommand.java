@@ -3,7 +3,6 @@ package io.tidemark.tools.cluster;
 import io.tidemark.http.api.cluster.StepLimitRequest;
 import io.tidemark.tools.client.ApiCall;
 import io.tidemark.tools.client.ClientOptions;
-import io.tidemark.tools.output.NewRoute;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -36,6 +35,6 @@ final class ClusterTimeSetCommand implements Callable<Integer> {
   public Integer call() {
     ApiCall call =
         ApiCall.mutation("PATCH", ClusterTimeCommand.PATH, new StepLimitRequest(stepLimit));
-    return ClusterTimeCommand.print(spec, client, NewRoute.send(client, call));
+    return ClusterTimeCommand.print(spec, client, client.call(call));
   }
 }

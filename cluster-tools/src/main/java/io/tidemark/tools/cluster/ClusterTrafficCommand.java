@@ -7,7 +7,6 @@ import io.tidemark.tools.client.ApiResult;
 import io.tidemark.tools.client.ClientOptions;
 import io.tidemark.tools.output.Columns;
 import io.tidemark.tools.output.CommandOutput;
-import io.tidemark.tools.output.NewRoute;
 import io.tidemark.tools.output.Pages;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -29,9 +28,9 @@ final class ClusterTrafficCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    ApiResult result = NewRoute.send(client, ApiCall.get("/v1/cluster/traffic"));
+    ApiResult result = client.call(ApiCall.get("/v1/cluster/traffic"));
     if (!(result instanceof ApiResult.Response response) || !response.succeeded()) {
-      return NewRoute.print(spec, result);
+      return CommandOutput.print(spec, result);
     }
     List<List<String>> rows =
         response.as(Traffic.class).nodes().stream()

@@ -7,7 +7,6 @@ import io.tidemark.tools.client.ApiResult;
 import io.tidemark.tools.client.ClientOptions;
 import io.tidemark.tools.output.CommandOutput;
 import io.tidemark.tools.output.ConfirmationPrompt;
-import io.tidemark.tools.output.NewRoute;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -33,10 +32,9 @@ final class UpgradeFinishCommand implements Callable<Integer> {
     if (!consent.confirm("No member can return to the previous version after this.", "finish")) {
       return ExitCode.FAILED.code();
     }
-    ApiResult result =
-        NewRoute.send(client, ApiCall.idempotent("POST", "/v1/cluster/upgrade/finish", null));
+    ApiResult result = client.call(ApiCall.idempotent("POST", "/v1/cluster/upgrade/finish", null));
     if (!(result instanceof ApiResult.Response response) || !response.succeeded()) {
-      return NewRoute.print(spec, result);
+      return CommandOutput.print(spec, result);
     }
     FinishedUpgrade finished = response.as(FinishedUpgrade.class);
     CommandOutput.print(

@@ -8,7 +8,6 @@ import io.tidemark.tools.client.ApiResult;
 import io.tidemark.tools.client.ClientOptions;
 import io.tidemark.tools.output.Columns;
 import io.tidemark.tools.output.CommandOutput;
-import io.tidemark.tools.output.NewRoute;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -34,11 +33,11 @@ final class UpgradeStatusCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    ApiResult result = NewRoute.send(client, ApiCall.get("/v1/cluster/upgrade"));
+    ApiResult result = client.call(ApiCall.get("/v1/cluster/upgrade"));
     if (!(result instanceof ApiResult.Response response)
         || !response.succeeded()
         || client.output() == ClientOptions.Output.JSON) {
-      return NewRoute.print(spec, result);
+      return CommandOutput.print(spec, result);
     }
     Upgrade upgrade = response.as(Upgrade.class);
     List<List<String>> rows = upgrade.members().stream().map(UpgradeStatusCommand::row).toList();

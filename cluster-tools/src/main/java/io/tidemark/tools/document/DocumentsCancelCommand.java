@@ -11,8 +11,8 @@ import io.tidemark.tools.client.DryRunOption;
 import io.tidemark.tools.client.MayBeEmpty;
 import io.tidemark.tools.client.UrlEncoding;
 import io.tidemark.tools.namespace.NamespacePath;
+import io.tidemark.tools.output.CommandOutput;
 import io.tidemark.tools.output.Fields;
-import io.tidemark.tools.output.NewRoute;
 import java.io.PrintWriter;
 import java.util.List;
 import java.util.Objects;
@@ -81,12 +81,11 @@ final class DocumentsCancelCommand implements Callable<Integer> {
   private int cancelById(String printed) {
     String path = NamespacePath.of(name) + "/documents/cancel";
     ApiResult result =
-        NewRoute.send(
-            client,
+        client.call(
             ApiCall.idempotent("POST", dryRun.addTo(path), new CancelRequest(printed, reason)));
     return result instanceof ApiResult.Response response && response.succeeded()
         ? Fields.print(spec, client, result)
-        : NewRoute.print(spec, result);
+        : CommandOutput.print(spec, result);
   }
 
   private int cancelByRef(String given) {

@@ -9,7 +9,6 @@ import io.tidemark.http.api.register.ImportResult;
 import io.tidemark.http.api.register.ListedDocument;
 import io.tidemark.importer.RegisterAccess;
 import io.tidemark.node.register.document.DocumentService;
-import io.tidemark.server.command.ExitCode;
 import io.tidemark.tools.client.ApiCall;
 import io.tidemark.tools.client.ApiClient;
 import io.tidemark.tools.client.ApiResult;
@@ -65,14 +64,11 @@ final class RegisterClient implements RegisterAccess {
         problem.map(ProblemDetails::errors).orElse(List.of()).stream()
             .map(error -> new FieldFault(error.field(), error.detail(), RowCodes.of(error)))
             .toList();
-    String code = problem.map(ProblemDetails::code).orElse("");
+
     if (faults.stream().anyMatch(Refused::namesRow)) {
       return new Refused(faults);
     }
-    throw new RequestFailedException(
-        code.equals("path_not_found")
-            ? Failure.of(ExitCode.FAILED, "the node can't import documents; upgrade the cluster")
-            : Failure.of(response));
+    throw new RequestFailedException(Failure.of(response));
   }
 
   /** The node reads the next page while this thread processes the current one. */

@@ -7,7 +7,6 @@ import io.tidemark.tools.client.ApiResult;
 import io.tidemark.tools.client.ClientOptions;
 import io.tidemark.tools.client.Failure;
 import io.tidemark.tools.output.CommandOutput;
-import io.tidemark.tools.output.NewRoute;
 import java.net.HttpURLConnection;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -46,8 +45,7 @@ final class EncryptionKeyChangeOptions {
 
   /** Sends a change that is safe to repeat. */
   static ApiResult send(ClientOptions client, String action, @Nullable Record body) {
-    return NewRoute.send(
-        client,
+    return client.call(
         ApiCall.idempotent("POST", StatusOutput.PATH + "/" + action, body)
             .withResponseTimeout(RESPONSE_MILLIS_MAX));
   }

@@ -9,7 +9,6 @@ import io.tidemark.tools.client.ApiResult;
 import io.tidemark.tools.client.ClientOptions;
 import io.tidemark.tools.output.Columns;
 import io.tidemark.tools.output.CommandOutput;
-import io.tidemark.tools.output.NewRoute;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -31,7 +30,7 @@ final class StatusOutput {
   private StatusOutput() {}
 
   static ApiResult fetch(ClientOptions client) {
-    return NewRoute.send(client, ApiCall.get(PATH));
+    return client.call(ApiCall.get(PATH));
   }
 
   /** Returns the status in a result, or null if the request failed. */
@@ -45,7 +44,7 @@ final class StatusOutput {
   static int print(CommandSpec spec, ClientOptions client, ApiResult result) {
     EncryptionStatus status = statusIn(result);
     if (status == null || client.output() == ClientOptions.Output.JSON) {
-      return NewRoute.print(spec, result);
+      return CommandOutput.print(spec, result);
     }
     List<List<String>> rows = status.nodes().stream().map(node -> row(status, node)).toList();
     CommandOutput.print(

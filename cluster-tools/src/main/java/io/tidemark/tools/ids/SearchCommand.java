@@ -16,7 +16,6 @@ import io.tidemark.tools.client.ApiResult;
 import io.tidemark.tools.client.ClientOptions;
 import io.tidemark.tools.output.Columns;
 import io.tidemark.tools.output.CommandOutput;
-import io.tidemark.tools.output.NewRoute;
 import io.tidemark.tools.output.Pages;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -69,9 +68,9 @@ public final class SearchCommand implements Callable<Integer> {
   public Integer call() {
     String path =
         Pages.withParameter(Pages.withParameter("/v1/search", "q", text), "namespace", namespace);
-    ApiResult result = NewRoute.send(client, ApiCall.get(path));
+    ApiResult result = client.call(ApiCall.get(path));
     if (!(result instanceof ApiResult.Response response) || !response.succeeded()) {
-      return NewRoute.print(spec, result);
+      return CommandOutput.print(spec, result);
     }
     SearchResult found = response.as(SearchResult.class);
     List<List<String>> rows =

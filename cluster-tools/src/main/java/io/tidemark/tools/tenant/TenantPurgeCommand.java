@@ -9,7 +9,6 @@ import io.tidemark.tools.client.Failure;
 import io.tidemark.tools.output.CommandOutput;
 import io.tidemark.tools.output.ConfirmationPrompt;
 import io.tidemark.tools.output.Fields;
-import io.tidemark.tools.output.NewRoute;
 import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.Objects;
@@ -65,10 +64,8 @@ final class TenantPurgeCommand implements Callable<Integer> {
     say(REMAINS);
     String path = TenantPath.of(name) + "/purge";
     if (dryRun) {
-      return NewRoute.printFields(
-          spec,
-          client,
-          NewRoute.send(client, ApiCall.idempotent("POST", path + "?dry_run=true", null)));
+      return Fields.print(
+          spec, client, client.call(ApiCall.idempotent("POST", path + "?dry_run=true", null)));
     }
     return consent.confirm("Tenant %s will be purged.".formatted(name), name)
         ? purge(ApiCall.idempotent("POST", path, null))
@@ -76,9 +73,9 @@ final class TenantPurgeCommand implements Callable<Integer> {
   }
 
   private int purge(ApiCall begin) throws InterruptedException {
-    ApiResult result = NewRoute.send(client, begin);
+    ApiResult result = client.call(begin);
     if (result instanceof ApiResult.Unreachable) {
-      return NewRoute.print(spec, result);
+      return CommandOutput.print(spec, result);
     }
     ApiCall next = begin;
     PurgeProgress progress = new PurgeProgress(this::say);
@@ -95,7 +92,7 @@ final class TenantPurgeCommand implements Callable<Integer> {
       } else if (isTemporary(result)) {
         progress.unavailable(elapsed, result.why());
       } else {
-        return NewRoute.print(spec, result);
+        return CommandOutput.print(spec, result);
       }
       if (progress.isStuck(elapsed)) {
         return CommandOutput.fail(
@@ -106,7 +103,7 @@ final class TenantPurgeCommand implements Callable<Integer> {
                     + " Repeat this command to wait again"));
       }
       Thread.sleep(POLL_INTERVAL);
-      result = NewRoute.send(client, next);
+      result = client.call(next);
     }
   }
 

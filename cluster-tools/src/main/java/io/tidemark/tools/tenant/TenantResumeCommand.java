@@ -2,7 +2,7 @@ package io.tidemark.tools.tenant;
 
 import io.tidemark.tools.client.ApiCall;
 import io.tidemark.tools.client.ClientOptions;
-import io.tidemark.tools.output.NewRoute;
+import io.tidemark.tools.output.Fields;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -25,6 +25,6 @@ final class TenantResumeCommand implements Callable<Integer> {
   @Override
   public Integer call() {
     ApiCall call = ApiCall.idempotent("POST", TenantPath.of(name) + "/resume", null);
-    return NewRoute.printFields(spec, client, NewRoute.send(client, call));
+    return Fields.print(spec, client, client.call(call));
   }
 }

@@ -2,7 +2,7 @@ package io.tidemark.tools.tenant;
 
 import io.tidemark.tools.client.ApiCall;
 import io.tidemark.tools.client.ClientOptions;
-import io.tidemark.tools.output.NewRoute;
+import io.tidemark.tools.output.Fields;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -28,6 +28,6 @@ final class TenantSuspendCommand implements Callable<Integer> {
   @Override
   public Integer call() {
     ApiCall call = ApiCall.idempotent("POST", TenantPath.of(name) + "/suspend", null);
-    return NewRoute.printFields(spec, client, NewRoute.send(client, call));
+    return Fields.print(spec, client, client.call(call));
   }
 }

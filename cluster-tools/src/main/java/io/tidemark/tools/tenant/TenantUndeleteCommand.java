@@ -8,7 +8,6 @@ import io.tidemark.tools.client.ApiCall;
 import io.tidemark.tools.client.ApiResult;
 import io.tidemark.tools.client.ClientOptions;
 import io.tidemark.tools.output.CommandOutput;
-import io.tidemark.tools.output.NewRoute;
 import io.tidemark.tools.output.ShellWords;
 import java.util.ArrayList;
 import java.util.List;
@@ -43,9 +42,9 @@ final class TenantUndeleteCommand implements Callable<Integer> {
   @Override
   public Integer call() throws JsonProcessingException {
     ApiResult result =
-        NewRoute.send(client, ApiCall.idempotent("POST", TenantPath.of(name) + "/undelete", null));
+        client.call(ApiCall.idempotent("POST", TenantPath.of(name) + "/undelete", null));
     if (!(result instanceof ApiResult.Response response) || !response.succeeded()) {
-      return NewRoute.print(spec, result);
+      return CommandOutput.print(spec, result);
     }
     JsonNode tenant = ApiJson.MAPPER.readTree(response.text());
     List<String> commands =

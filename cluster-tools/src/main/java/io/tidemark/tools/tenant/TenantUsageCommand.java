@@ -17,7 +17,6 @@ import io.tidemark.tools.output.Columns;
 import io.tidemark.tools.output.CommandOutput;
 import io.tidemark.tools.output.CsvOptions;
 import io.tidemark.tools.output.CsvPages;
-import io.tidemark.tools.output.NewRoute;
 import io.tidemark.tools.output.Pages;
 import java.util.ArrayList;
 import java.util.List;
@@ -79,9 +78,9 @@ final class TenantUsageCommand implements Callable<Integer> {
     if (named != null) {
       return printOne(named);
     }
-    ApiResult result = NewRoute.send(client, ApiCall.get("/v1/caller"));
+    ApiResult result = client.call(ApiCall.get("/v1/caller"));
     if (!(result instanceof ApiResult.Response response) || !response.succeeded()) {
-      return NewRoute.print(spec, result);
+      return CommandOutput.print(spec, result);
     }
     CallerIdentity caller = response.as(CallerIdentity.class);
     boolean seesAll =
@@ -107,9 +106,9 @@ final class TenantUsageCommand implements Callable<Integer> {
 
   private int printOne(String tenant) {
     String path = withDays(TenantPath.of(tenant) + "/usage?include_deleted=true");
-    ApiResult result = NewRoute.send(client, ApiCall.get(path));
+    ApiResult result = client.call(ApiCall.get(path));
     if (!(result instanceof ApiResult.Response response) || !response.succeeded()) {
-      return NewRoute.print(spec, result);
+      return CommandOutput.print(spec, result);
     }
     TenantUsage usage = response.as(TenantUsage.class);
     if (wantsCsv()) {

@@ -12,8 +12,6 @@ import org.junit.jupiter.api.Test;
 
 final class UpgradeCommandsTest {
 
-  private static final String NO_ROUTE =
-      "{\"code\":\"path_not_found\",\"detail\":\"no such route\"}";
   private static final String HALFWAY =
       """
       {"feature_level":5,"target_level":6,"rollback_possible":true,
@@ -25,9 +23,8 @@ final class UpgradeCommandsTest {
       """;
 
   @Test
-  void theStatusComesFromTheFirstUpgradedNode() {
-    try (FakeNode old = FakeNode.answering(404, NO_ROUTE);
-        FakeNode upgraded = FakeNode.answering(200, HALFWAY)) {
+  void theStatusListsTheMembersAndTheObstacles() {
+    try (FakeNode upgraded = FakeNode.answering(200, HALFWAY)) {
       String expected =
           """
           NODE  ROLE      STATE  VERSION  SUPPORTS  MODE    MIGRATED
@@ -39,7 +36,7 @@ final class UpgradeCommandsTest {
           """;
       assertEquals(
           new CommandRun(0, expected, ""),
-          CommandRun.run("upgrade", "status", "--endpoints", old.url() + "," + upgraded.url()));
+          CommandRun.run("upgrade", "status", "--endpoints", upgraded.url()));
     }
   }
 
@@ -48,15 +45,6 @@ final class UpgradeCommandsTest {
     try (FakeNode node = FakeNode.answering(200, HALFWAY.replace("manual", "automatic"))) {
       String out = CommandRun.run("upgrade", "status", "--endpoints", node.url()).out();
       assertTrue(out.contains("No reachable voter has 'upgrade: manual'"), out);
-    }
-  }
-
-  @Test
-  void aNodeOfAnEarlierReleaseIsExplained() {
-    try (FakeNode old = FakeNode.answering(404, NO_ROUTE)) {
-      CommandRun run = CommandRun.run("upgrade", "status", "--endpoints", old.url());
-      assertEquals(1, run.exit());
-      assertTrue(run.err().contains("runs a release without this command"), run::err);
     }
   }
 

@@ -41,17 +41,6 @@ final class SearchCommandTest {
   }
 
   @Test
-  void nodesOfAnEarlierReleaseArePassedOver() {
-    try (FakeNode old = FakeNode.answering(404, "{\"code\":\"path_not_found\"}");
-        FakeNode node = FakeNode.answering(200, FOUND)) {
-      assertEquals(0, run("search", "a", "--endpoints", old.url() + "," + node.url()).exit());
-      CommandRun alone = run("search", "a", "--endpoints", old.url());
-      assertEquals(1, alone.exit());
-      assertTrue(alone.err().contains("upgrade a node"), alone::err);
-    }
-  }
-
-  @Test
   void theAnswerComesFirstAndPrincipalsHaveNames() {
     String found =
         """

@@ -82,16 +82,6 @@ final class TenantCommandsTest {
   }
 
   @Test
-  void anEarlierReleaseIsNamedAsTheCause() {
-    try (FakeNode node = FakeNode.answering(404, "{\"code\":\"path_not_found\"}")) {
-      for (String command : List.of("suspend", "resume", "undelete", "purge --yes", "usage")) {
-        String line = "tenant %s acme --endpoints %s".formatted(command, node.url());
-        assertTrue(CommandRun.run(line.split(" ", -1)).err().contains("upgrade a node"), command);
-      }
-    }
-  }
-
-  @Test
   void listFollowsPagesAndKeepsItsPlainColumns() {
     try (FakeNode node =
         FakeNode.answering(200, page(tenant("suspended"), null)).first(page("", "ab"))) {
