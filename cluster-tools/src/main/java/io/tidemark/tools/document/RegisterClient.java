@@ -1,12 +1,14 @@
 package io.tidemark.tools.document;
 
 import io.tidemark.core.value.FieldFault;
+import io.tidemark.core.value.FieldFault.RowCode;
 import io.tidemark.http.api.ProblemDetails;
 import io.tidemark.http.api.namespace.Namespace;
 import io.tidemark.http.api.register.DocumentPage;
 import io.tidemark.http.api.register.ImportRequest;
 import io.tidemark.http.api.register.ImportResult;
 import io.tidemark.http.api.register.ListedDocument;
+import io.tidemark.http.json.ApiNames;
 import io.tidemark.importer.RegisterAccess;
 import io.tidemark.node.register.document.DocumentService;
 import io.tidemark.tools.client.ApiCall;
@@ -25,6 +27,7 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Reaches a register over HTTP, and retries while the cluster is unavailable. */
@@ -62,13 +65,20 @@ final class RegisterClient implements RegisterAccess {
     Optional<ProblemDetails> problem = response.tryAs(ProblemDetails.class);
     List<FieldFault> faults =
         problem.map(ProblemDetails::errors).orElse(List.of()).stream()
-            .map(error -> new FieldFault(error.field(), error.detail(), RowCodes.of(error)))
+            .map(error -> new FieldFault(error.field(), error.detail(), codeOf(error)))
             .toList();
 
     if (faults.stream().anyMatch(Refused::namesRow)) {
       return new Refused(faults);
     }
     throw new RequestFailedException(Failure.of(response));
+  }
+
+  private static RowCode codeOf(ProblemDetails.FieldError error) {
+    return Stream.of(RowCode.values())
+        .filter(code -> ApiNames.of(code).equals(error.code()))
+        .findFirst()
+        .orElse(RowCode.INVALID_ROW);
   }
 
   /** The node reads the next page while this thread processes the current one. */

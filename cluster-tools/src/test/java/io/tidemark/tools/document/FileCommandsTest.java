@@ -82,11 +82,9 @@ cancelled in the file: 0
         "reworded|\"foreign_id\"|foreign_id",
         "reworded|\"needs_update\"|needs_update",
         "does not fit the template|\"of_a_later_release\"|invalid_row",
-        "does not fit the template|null|foreign_id",
-        "or import with update|null|needs_update",
         "can mean A-2 with a suffix|null|invalid_row"
       })
-  void theWordingOfARefusalCountsOnlyWithoutACode(String detail, String code, String expected)
+  void theCodeOfARefusedRowCountsAndNotItsWording(String detail, String code, String expected)
       throws Exception {
     node.first(
         422,
