@@ -24,7 +24,7 @@ public sealed interface ApiResult {
    * @param scope the scope of an event feed; empty for other responses, or if the node is too old
    *     to report it
    * @param moreEvents whether events beyond {@code lastEvent} remain to be examined; empty for
-   *     other responses, or if the node is too old to filter events
+   *     other responses
    */
   record Response(
       Endpoint endpoint,

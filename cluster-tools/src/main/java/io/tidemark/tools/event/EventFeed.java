@@ -23,7 +23,7 @@ public final class EventFeed {
   private String last;
   private boolean more;
   private boolean full;
-  private boolean queryIgnored;
+
   private String scope = "";
 
   /**
@@ -72,7 +72,7 @@ public final class EventFeed {
     }
     scope = response.scope();
     more = response.moreEvents().orElse(false);
-    queryIgnored = query.isSet() && response.moreEvents().isEmpty();
+
     List<String> lines = response.text().lines().toList();
     String gap = "";
     if (!lines.isEmpty() && !ApiJson.MAPPER.readTree(lines.getFirst()).has("id")) {
@@ -105,7 +105,7 @@ public final class EventFeed {
     return last;
   }
 
-  /** Returns the {@link FeedScope} of the last page; empty if the node didn't report one. */
+  /** Returns the {@link FeedScope} of the last page. */
   public String scope() {
     return scope;
   }
@@ -115,14 +115,9 @@ public final class EventFeed {
     return more;
   }
 
-  /** Returns whether the last page reached the newest event. Older nodes only send a short page. */
+  /** Returns whether the last page reached the newest event. */
   public boolean isAtEnd() {
     return !more && !full;
-  }
-
-  /** Returns whether the last page came from a release that ignores filters and the order. */
-  boolean wasQueryIgnored() {
-    return queryIgnored;
   }
 
   /** Returns the id of the cluster that recorded an event. */

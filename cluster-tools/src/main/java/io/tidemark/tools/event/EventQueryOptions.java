@@ -54,11 +54,6 @@ final class EventQueryOptions {
     return newest;
   }
 
-  /** Returns whether any of the options was given. */
-  boolean isSet() {
-    return !addedTo("").isEmpty();
-  }
-
   /** Appends the options to a path. */
   String addedTo(String path) {
     // Without another parameter, a node would ignore a malformed --from.

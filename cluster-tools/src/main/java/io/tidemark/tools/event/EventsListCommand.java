@@ -5,7 +5,6 @@ import io.tidemark.http.api.event.Event;
 import io.tidemark.http.json.ApiJson;
 import io.tidemark.server.command.ExitCode;
 import io.tidemark.tools.client.ClientOptions;
-import io.tidemark.tools.client.Failure;
 import io.tidemark.tools.client.MayBeEmpty;
 import io.tidemark.tools.output.Columns;
 import io.tidemark.tools.output.CommandOutput;
@@ -71,14 +70,6 @@ final class EventsListCommand implements Callable<Integer> {
           return CommandOutput.print(spec, result);
         }
         case EventFeed.Page.Lines(String gap, List<String> lines) -> {
-          if (feed.wasQueryIgnored()) {
-            return CommandOutput.fail(
-                spec,
-                Failure.of(
-                    ExitCode.FAILED,
-                    "the node runs a release that can't filter events or list the newest first;"
-                        + " upgrade it, or name only upgraded nodes in --endpoints"));
-          }
           if (!gap.isEmpty()) {
             spec.commandLine().getErr().println("not all events are here: " + gap);
           }

@@ -7,7 +7,6 @@ import io.tidemark.tools.client.ClientOptions;
 import io.tidemark.tools.client.MayBeEmpty;
 import io.tidemark.tools.output.Pages;
 import java.util.List;
-import java.util.Locale;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -42,17 +41,14 @@ final class NamespaceListCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws JsonProcessingException {
-    // Nodes of an earlier release ignore the parameter.
-    String part = search == null ? "" : search.toLowerCase(Locale.ROOT);
+
     return Pages.print(
         spec,
         client,
         Pages.withParameter(NamespacePath.ALL, "search", search),
         NamespacePage.class,
         HEADER,
-        NamespaceListCommand::row,
-        _ -> "",
-        namespace -> namespace.name().contains(part));
+        NamespaceListCommand::row);
   }
 
   private static List<String> row(Namespace namespace) {

@@ -14,7 +14,6 @@ import io.tidemark.tools.client.UrlEncoding;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
-import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Model.CommandSpec;
@@ -38,7 +37,7 @@ public final class Pages {
       List<String> header,
       Function<T, List<String>> row)
       throws JsonProcessingException {
-    return print(spec, client, path, type, header, row, _ -> "", _ -> true);
+    return print(spec, client, path, type, header, row, _ -> "");
   }
 
   /**
@@ -56,20 +55,7 @@ public final class Pages {
       Function<T, List<String>> row,
       Function<P, String> summary)
       throws JsonProcessingException {
-    return print(spec, client, path, type, header, row, summary, _ -> true);
-  }
 
-  /** Prints only the items that pass a filter. */
-  public static <T, P extends Page<T>> int print(
-      CommandSpec spec,
-      ClientOptions client,
-      String path,
-      Class<P> type,
-      List<String> header,
-      Function<T, List<String>> row,
-      Function<P, String> summary,
-      Predicate<T> filter)
-      throws JsonProcessingException {
     String itemsField =
         Stream.of(type.getRecordComponents())
             .filter(component -> component.getType() == List.class)
@@ -89,16 +75,10 @@ public final class Pages {
       }
       json = ApiJson.MAPPER.readTree(response.text());
       page = response.as(type);
-      for (int i = 0; i < page.items().size(); i++) {
-        T item = page.items().get(i);
-        if (!filter.test(item)) {
-          continue;
-        }
-        if (client.output() == ClientOptions.Output.JSON) {
-          items.add(json.path(itemsField).get(i));
-        } else {
-          rows.add(row.apply(item));
-        }
+      if (client.output() == ClientOptions.Output.JSON) {
+        json.path(itemsField).forEach(items::add);
+      } else {
+        page.items().forEach(item -> rows.add(row.apply(item)));
       }
       token = page.nextPageToken();
     } while (token != null);

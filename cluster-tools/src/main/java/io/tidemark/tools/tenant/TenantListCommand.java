@@ -10,8 +10,6 @@ import io.tidemark.tools.client.ClientOptions;
 import io.tidemark.tools.client.MayBeEmpty;
 import io.tidemark.tools.output.Pages;
 import java.util.List;
-import java.util.Locale;
-import java.util.Objects;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -54,18 +52,7 @@ final class TenantListCommand implements Callable<Integer> {
   public Integer call() throws JsonProcessingException {
     String path = Pages.withParameter(TenantPath.ALL + "?page_size=1000", "search", search);
     path = Pages.withParameter(path, "state", state == null ? null : ApiNames.of(state));
-    return Pages.print(
-        spec, client, path, TenantList.class, HEADER, this::row, _ -> "", this::matches);
-  }
-
-  /** A node of an earlier release may ignore the filters. */
-  private boolean matches(Tenant tenant) {
-    return (state == null || ApiNames.of(state).equals(stateOf(tenant)))
-        && (search == null || tenant.name().contains(search.strip().toLowerCase(Locale.ROOT)));
-  }
-
-  private static String stateOf(Tenant tenant) {
-    return Objects.requireNonNullElse(tenant.state(), "active");
+    return Pages.print(spec, client, path, TenantList.class, HEADER, this::row);
   }
 
   private List<String> row(Tenant tenant) {
@@ -78,7 +65,7 @@ final class TenantListCommand implements Callable<Integer> {
             limits.namespaces(),
             tenant.keys(),
             tenant.createdAt(),
-            stateOf(tenant));
+            tenant.state());
     // Scripts rely on the number of plain columns.
     return client.output() == ClientOptions.Output.PLAIN
         ? cells.subList(0, cells.size() - 1)

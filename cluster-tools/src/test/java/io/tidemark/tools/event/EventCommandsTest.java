@@ -141,14 +141,10 @@ final class EventCommandsTest {
   }
 
   @Test
-  void aNodeThatIgnoresFiltersAndOrderIsReported() {
-    try (FakeNode node = FakeNode.answering(200, sample.lines(0, EVENTS))) {
-      for (String option : List.of("--newest", "--action=key", "--from=yesterday")) {
-        CommandRun list = run("events", "list", option, "--limit=99", "--endpoints", node.url());
-        assertEquals(1, list.exit(), list::err);
-        assertEquals("", list.out());
-        assertTrue(list.err().contains("can't filter events"), list::err);
-      }
+  void filtersAndTheOrderAreSentToTheNode() {
+    try (FakeNode node = FakeNode.answering(200, "")) {
+      CommandRun list = run("events", "list", "--from=yesterday", "--endpoints", node.url());
+      assertEquals(0, list.exit(), list::err);
       assertTrue(
           node.calls().getLast().contains("order=oldest&from=yesterday"), node.calls()::toString);
     }

@@ -2,7 +2,6 @@ package io.tidemark.tools.namespace;
 
 import static io.tidemark.tools.CommandRun.run;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.tidemark.server.FakeNode;
@@ -288,24 +287,6 @@ final class NamespaceCommandsTest {
       assertTrue(
           node.calls().getFirst().contains("/v1/namespaces?search=a%26b&limit="),
           node.calls()::toString);
-    }
-  }
-
-  @Test
-  void listFiltersItselfIfTheNodeIgnoresTheSearchText() {
-    String all =
-        """
-        {"namespaces":[{"name":"orders","kind":"ulid"},{"name":"refunds","kind":"ulid"}]}\
-        """;
-    try (FakeNode node = FakeNode.answering(200, all)) {
-      for (String output : List.of("table", "plain", "json")) {
-        CommandRun list =
-            CommandRun.run(
-                "namespace", "list", "--search", "FUND", "-o", output, "--endpoints", node.url());
-
-        assertTrue(list.out().contains("refunds"), list::err);
-        assertFalse(list.out().contains("orders"), list::out);
-      }
     }
   }
 }

@@ -90,8 +90,6 @@ final class TenantCommandsTest {
           "GET /v1/tenants?page_size=1000&search=AC&state=suspended&limit=1000&page_token=ab",
           requests(node).getLast());
       assertEquals("acme\t-\t-\t-\t0\t-\n", run(node, "list -o plain").out());
-      assertEquals("", run(node, "list -o plain --state deleted").out());
-      assertEquals("", run(node, "list -o plain --search other").out());
       assertEquals(2, run(node, "list -o csv").exit());
     }
   }

@@ -74,7 +74,7 @@ final class TenantsResource {
       @QueryValue("page_token") @Nullable String pageToken,
       @QueryValue @Nullable String search,
       @QueryValue @Nullable TenantState state) {
-    // Not named limit: the CLI of 1.1.0 sends that, and expects the whole list.
+
     int size = pageSize == null ? Integer.MAX_VALUE - 1 : pageSize;
     List<TenantStatus> found =
         service()
