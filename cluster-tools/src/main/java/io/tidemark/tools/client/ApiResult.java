@@ -21,8 +21,7 @@ public sealed interface ApiResult {
    * A response, with any status.
    *
    * @param lastEvent the position at which to resume an event feed; empty for other responses
-   * @param scope the scope of an event feed; empty for other responses, or if the node is too old
-   *     to report it
+   * @param scope the scope of an event feed; empty for other responses
    * @param moreEvents whether events beyond {@code lastEvent} remain to be examined; empty for
    *     other responses
    */

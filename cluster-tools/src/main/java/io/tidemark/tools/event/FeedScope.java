@@ -11,12 +11,9 @@ public final class FeedScope {
 
   private FeedScope() {}
 
-  /** Describes a scope for users. {@code scope} is empty if the node is too old to report one. */
+  /** Describes a scope for users. */
   public static String describe(String scope) {
-    if (scope.isEmpty()) {
-      return "scope unknown: this node is too old to report it, and shows the events of all"
-          + " tenants only to a root key";
-    }
+
     return scope.equals(CLUSTER)
         ? "scope cluster: the events of all tenants"
         : "scope %s: the events of this tenant only; a key with role cluster-auditor reads all"

@@ -35,7 +35,7 @@ final class ScopeCheck {
   /**
    * Reconciles the scope of a page with the target's, before the page is shipped.
    *
-   * @param scope of the page; empty if the node doesn't report one
+   * @param scope of the page
    * @param next the number of the first event that the cursor has not passed
    * @return whether the cursor was moved back, so that the page must be discarded
    */
@@ -46,7 +46,7 @@ final class ScopeCheck {
       stated = scope;
     }
     String recorded = target.scope();
-    if (scope.isEmpty() || scope.equals(recorded)) {
+    if (scope.equals(recorded)) {
       return false;
     }
     if (!cursor.isEmpty() && !scope.equals(accepted)) {
@@ -65,27 +65,6 @@ final class ScopeCheck {
     }
     target.recordScope(cursor, scope);
     return false;
-  }
-
-  /**
-   * Rejects a page with filtered events. An older node reports no scope, but the event numbers show
-   * that it left events out.
-   *
-   * @param from the id after which the page was read
-   * @param count the number of events in the page
-   */
-  void requireUnfiltered(Target target, String from, EventFeed feed, int count)
-      throws RefusedException {
-    long skipped = EventFeed.numberOf(feed.last()) - EventFeed.numberOf(from) - count;
-    if (skipped > 0
-        && !from.isEmpty()
-        && feed.scope().isEmpty()
-        && target.scope().equals(FeedScope.CLUSTER)
-        && !accepted.startsWith(FeedScope.TENANT)) {
-      throw new RefusedException(
-          "%s, but this key can't read %d of the next events. Use a key with scope cluster, or ship to a new target"
-              .formatted(history(FeedScope.CLUSTER), skipped));
-    }
   }
 
   /**
@@ -124,7 +103,7 @@ final class ScopeCheck {
     long count = 0;
     while (true) {
       List<String> lines = feed.nextLines(false).lines();
-      if (!feed.scope().isEmpty() && !feed.scope().equals(FeedScope.CLUSTER)) {
+      if (!feed.scope().equals(FeedScope.CLUSTER)) {
         throw new IOException("the key changed while the target was checked");
       }
       for (String line : lines) {

@@ -210,13 +210,11 @@ public final class ShipCommand implements Callable<Integer> {
         page = feed.nextLines(false);
       }
       List<ShippedEvent> events = events(page.lines());
-      if (wait && !feed.scope().isEmpty() && !feed.scope().equals(target.scope())) {
-        return false; // The key has changed, and empty pages took the feed past the target's
-        // cursor.
+      if (wait && !feed.scope().equals(target.scope())) {
+        // The key has changed, and empty pages took the feed past the target's cursor.
+        return false;
       }
-      if (page.gap().isEmpty()) {
-        scopes.requireUnfiltered(target, from, feed, events.size());
-      } else {
+      if (!page.gap().isEmpty()) {
         say("not all events are there: " + page.gap());
         if (Gap.of(page.gap()).lost()) {
           progress.lost();
@@ -230,7 +228,7 @@ public final class ShipCommand implements Callable<Integer> {
         return false;
       }
       // A quiet tenant's cursor must move too, or the expiry of others' events looks like a loss.
-      boolean passed = !kept.isEmpty() && !feed.scope().isEmpty() && !kept.equals(feed.last());
+      boolean passed = !kept.isEmpty() && !kept.equals(feed.last());
       if (!events.isEmpty() || passed) {
         target.put(kept, events, feed.last());
         kept = feed.last();

@@ -19,7 +19,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Tests changing a shipper's key between two runs. Older versions report an empty scope. */
+/**
+ * Tests changing a shipper's key between two runs. An empty scope leaves a target without a record,
+ * as early versions did.
+ */
 final class ShipScopeTest {
 
   private static final String TIME = "2026-12-22T10:00:00Z";
@@ -59,7 +62,7 @@ final class ShipScopeTest {
   @ParameterizedTest
   @ValueSource(strings = {"tenant:default", ""})
   void aWiderScopeIsRefusedIfEventsAreMissing(String first) throws IOException {
-    assertEnds(0, first.isEmpty() ? "scope unknown" : "scope " + first, ship(first, List.of(own)));
+    assertEnds(0, "scope " + first, ship(first, List.of(own)));
     assertEnds(1, "lacks 1 earlier events", ship("cluster", List.of(later, all + later)));
     assertEquals(own, shipped());
     assertEnds(0, "scope cluster", ship("cluster", List.of(later), "--accept-scope=cluster"));
@@ -98,20 +101,6 @@ final class ShipScopeTest {
     assertEnds(
         1, "scope " + first, ship("tenant:default", List.of(later), "--accept-scope=cluster"));
     assertEquals(all, shipped());
-  }
-
-  @Test
-  void anOlderNodeLeavesTheRecordedScope() {
-    ship("cluster", List.of(all));
-    assertEnds(0, "scope unknown", ship("", List.of(later)));
-    assertEnds(1, "filled with scope cluster", ship("tenant:default", List.of()));
-  }
-
-  @Test
-  void aNarrowerScopeIsRefusedOnAnOlderNodeToo() throws IOException {
-    ship("cluster", List.of(sample.lines(0, 1)));
-    assertEnds(1, "can't read 1 of the next events", ship("", List.of(sample.lines(2, 4))));
-    assertEquals(sample.lines(0, 1), shipped());
   }
 
   @Test
