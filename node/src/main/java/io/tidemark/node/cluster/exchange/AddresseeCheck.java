@@ -1,9 +1,6 @@
 package io.tidemark.node.cluster.exchange;
 
-import io.tidemark.core.value.NodeName;
-import io.tidemark.node.cluster.tls.PeerTransport;
 import io.tidemark.node.config.HostPort;
-import java.util.Set;
 import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
 import org.apache.ratis.thirdparty.io.grpc.ForwardingServerCall.SimpleForwardingServerCall;
 import org.apache.ratis.thirdparty.io.grpc.ForwardingServerCallListener.SimpleForwardingServerCallListener;
@@ -24,11 +21,9 @@ import org.jspecify.annotations.Nullable;
 final class AddresseeCheck implements ServerInterceptor {
 
   private final PeerIdentity identity;
-  private final PeerTransport transport;
 
-  AddresseeCheck(PeerIdentity identity, PeerTransport transport) {
+  AddresseeCheck(PeerIdentity identity) {
     this.identity = identity;
-    this.transport = transport;
   }
 
   @Override
@@ -50,22 +45,21 @@ final class AddresseeCheck implements ServerInterceptor {
     if (!PeerRpc.SERVICE.equals(call.getMethodDescriptor().getServiceName())) {
       return new RaftRequests<>(call, next.startCall(signed, headers));
     }
-    PeerId named = headers.get(PeerId.ADDRESSEE);
-    PeerId addressee = named == null ? memberAt(dialled(call)) : named;
+    PeerId addressee = headers.get(PeerId.ADDRESSEE);
     boolean isProbe = PeerRpc.PROBE.descriptor().equals(call.getMethodDescriptor());
     if (addressee != null && !accept(call, addressee, isProbe)) {
       return new ServerCall.Listener<>() {};
     }
     ServerCall.Listener<Q> listener = next.startCall(signed, headers);
-    if (named == null || !isProbe) {
+    if (addressee == null || !isProbe) {
       return listener;
     }
     return new SimpleForwardingServerCallListener<>(listener) {
       @Override
       public void onMessage(Q request) {
         if (request instanceof Probe.Request(String caller, _, _)) {
-          reportIfForeign(call, named, caller, MemberCall.Kind.PROBE);
-          identity.recordCaller(named, caller, headers);
+          reportIfForeign(call, addressee, caller, MemberCall.Kind.PROBE);
+          identity.recordCaller(addressee, caller, headers);
         }
         super.onMessage(request);
       }
@@ -88,18 +82,6 @@ final class AddresseeCheck implements ServerInterceptor {
     } catch (IllegalArgumentException notAnAddress) {
       return null;
     }
-  }
-
-  /**
-   * An older version names no addressee, but HTTP/2 carries the address that it dialled.
-   *
-   * @return null unless that is the address of another member
-   */
-  private @Nullable PeerId memberAt(@Nullable HostPort dialled) {
-    Set<NodeName> members = dialled == null ? Set.of() : transport.expectedAt(dialled);
-    return members.isEmpty() || members.contains(new NodeName(identity.self().node()))
-        ? null
-        : identity.member(members.iterator().next());
   }
 
   /**

@@ -3,7 +3,6 @@ package io.tidemark.node.cluster.exchange;
 import io.tidemark.core.value.NodeName;
 import io.tidemark.node.cluster.tls.PeerTransport;
 import io.tidemark.node.config.HostPort;
-import java.net.SocketAddress;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -14,7 +13,6 @@ import org.apache.ratis.thirdparty.io.grpc.ClientCall;
 import org.apache.ratis.thirdparty.io.grpc.ConnectivityState;
 import org.apache.ratis.thirdparty.io.grpc.Context;
 import org.apache.ratis.thirdparty.io.grpc.Deadline;
-import org.apache.ratis.thirdparty.io.grpc.Grpc;
 import org.apache.ratis.thirdparty.io.grpc.ManagedChannel;
 import org.apache.ratis.thirdparty.io.grpc.Metadata;
 import org.apache.ratis.thirdparty.io.grpc.Status;
@@ -48,9 +46,6 @@ public final class ExchangeClient implements AutoCloseable {
 
   private final Map<HostPort, ManagedChannel> channels = new ConcurrentHashMap<>();
 
-  /** The latest probe of each address where an older version runs. */
-  private final Map<HostPort, Received<Probe.Response>> probed = new ConcurrentHashMap<>();
-
   /** When each address last responded. Absent if its connection was replaced since. */
   private final Map<HostPort, Long> respondedNanos = new ConcurrentHashMap<>();
 
@@ -58,17 +53,7 @@ public final class ExchangeClient implements AutoCloseable {
   private final PeerIdentity identity;
   private volatile boolean closed;
 
-  /**
-   * @param responder null if the response names none
-   * @param socket the local end of the connection; gRPC keeps one instance for each connection
-   */
-  private record Received<A>(A body, @Nullable PeerId responder, @Nullable SocketAddress socket) {
-
-    @SuppressWarnings("ReferenceEquality") // A later connection can get an equal address.
-    boolean sharesConnectionWith(Received<?> other) {
-      return socket != null && socket == other.socket;
-    }
-  }
+  private record Received<A>(A body, PeerId responder) {}
 
   public ExchangeClient(PeerTransport transport, PeerIdentity identity) {
     this.transport = transport;
@@ -98,7 +83,7 @@ public final class ExchangeClient implements AutoCloseable {
       channel.shutdownNow();
     }
     Attempt attempt = new Attempt(identity.member(node), address, channel, deadlineMillis);
-    return attempt.send(call, request).thenCompose(attempt::verify);
+    return attempt.send(call, request).thenApply(attempt::verify);
   }
 
   /**
@@ -193,7 +178,7 @@ public final class ExchangeClient implements AutoCloseable {
       Metadata headers = new Metadata();
       headers.put(PeerId.ADDRESSEE, addressee);
       identity.introduce(headers);
-      call.start(new Receiver<>(call, response), headers);
+      call.start(new Receiver<>(response), headers);
       call.request(1);
       call.sendMessage(request);
       call.halfClose();
@@ -213,49 +198,17 @@ public final class ExchangeClient implements AutoCloseable {
       }
     }
 
-    <A> CompletableFuture<A> verify(Received<A> response) {
-      return responderOf(response)
-          .thenApply(
-              responder -> {
-                if (!addressee.matches(responder)) {
-                  WrongPeerException mismatch = mismatch(responder, false);
-                  // The sender of a probe decides what another cluster means.
-                  if (!(response.body() instanceof Probe.Response)
-                      || !responder.node().equals(addressee.node())) {
-                    throw mismatch;
-                  }
-                }
-                return response.body();
-              });
-    }
-
-    /** An older version names itself only in probes, so one is sent over the same connection. */
-    private CompletableFuture<PeerId> responderOf(Received<?> response) {
-      if (response.responder() != null) {
-        return CompletableFuture.completedFuture(response.responder());
+    <A> A verify(Received<A> response) {
+      PeerId responder = response.responder();
+      if (!addressee.matches(responder)) {
+        WrongPeerException mismatch = mismatch(responder, false);
+        // The sender of a probe decides what another cluster means.
+        if (!(response.body() instanceof Probe.Response)
+            || !responder.node().equals(addressee.node())) {
+          throw mismatch;
+        }
       }
-      if (response.body() instanceof Probe.Response probe) {
-        return CompletableFuture.completedFuture(authorOf(probe));
-      }
-      Received<Probe.Response> known = probed.get(address);
-      if (known != null && known.sharesConnectionWith(response)) {
-        return CompletableFuture.completedFuture(authorOf(known.body()));
-      }
-      return send(PeerRpc.PROBE, new Probe.Request(identity.self().node()))
-          .thenApply(
-              probe -> {
-                if (!probe.sharesConnectionWith(response)) {
-                  throw new IllegalStateException("the connection to %s broke".formatted(address));
-                }
-                if (probe.body().phase() == Probe.Phase.FORMED) {
-                  probed.put(address, probe); // From now on its cluster can't change.
-                }
-                return authorOf(probe.body());
-              });
-    }
-
-    private static PeerId authorOf(Probe.Response probe) {
-      return new PeerId(probe.node(), probe.clusterId());
+      return response.body();
     }
 
     private WrongPeerException mismatch(PeerId responder, boolean rejected) {
@@ -285,13 +238,12 @@ public final class ExchangeClient implements AutoCloseable {
     /** Completes a future with the outcome of a unary call. */
     private final class Receiver<A> extends ClientCall.Listener<A> {
 
-      private final ClientCall<?, A> call;
       private final CompletableFuture<Received<A>> future;
       private @Nullable PeerId responder;
       private @Nullable Received<A> response;
 
-      Receiver(ClientCall<?, A> call, CompletableFuture<Received<A>> future) {
-        this.call = call;
+      Receiver(CompletableFuture<Received<A>> future) {
+
         this.future = future;
       }
 
@@ -303,9 +255,7 @@ public final class ExchangeClient implements AutoCloseable {
       @Override
       public void onMessage(A body) {
         respondedNanos.put(address, System.nanoTime());
-        response =
-            new Received<>(
-                body, responder, call.getAttributes().get(Grpc.TRANSPORT_ATTR_LOCAL_ADDR));
+        response = responder == null ? null : new Received<>(body, responder);
       }
 
       @Override
@@ -326,7 +276,7 @@ public final class ExchangeClient implements AutoCloseable {
           return mismatch(rejectedBy, true);
         }
         return switch (status.getCode()) {
-          case OK -> new IllegalStateException("a response without a body");
+          case OK -> new IllegalStateException("a response without a body or a sender");
           case DEADLINE_EXCEEDED ->
               new TimeoutException("no response within %d ms".formatted(deadlineMillis));
           default -> status.asRuntimeException(trailers);

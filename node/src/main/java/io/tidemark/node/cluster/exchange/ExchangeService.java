@@ -51,7 +51,7 @@ public final class ExchangeService {
         .executor(PeerThreads.SHARED)
         .intercept(new MessageChecksums())
         .intercept(new MemberConnections())
-        .intercept(new AddresseeCheck(identity, transport))
+        .intercept(new AddresseeCheck(identity))
         .intercept(new CallerCheck()) // The last interceptor runs first.
         .permitKeepAliveTime(KEEP_ALIVE_PERMITTED_MILLIS_MIN, TimeUnit.MILLISECONDS)
         .addService(definition(exchange));

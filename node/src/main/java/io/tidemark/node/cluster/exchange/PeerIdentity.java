@@ -25,7 +25,7 @@ import org.slf4j.LoggerFactory;
  * <ul>
  *   <li>{@link AddresseeCheck} rejects requests that are meant for another node.
  *   <li>{@link RaftResponderCheck} and {@link ExchangeClient} discard responses from another node,
- *       which an older version sends because it does not check.
+ *       such as a removed process.
  * </ul>
  *
  * <p>A name can be used again, and its removed process may still run behind a partition. So the
@@ -166,7 +166,7 @@ public final class PeerIdentity {
     }
   }
 
-  /** Returns the responder named in these headers; null for an older version, which names none. */
+  /** Returns the responder named in these headers; null if they name none. */
   @Nullable PeerId responderOf(Metadata headers) {
     PeerId named = headers.get(PeerId.RESPONDER);
     String startedAt = headers.get(STARTED_AT);

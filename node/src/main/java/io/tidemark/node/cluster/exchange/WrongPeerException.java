@@ -23,9 +23,7 @@ public final class WrongPeerException extends RuntimeException {
     return actual;
   }
 
-  /**
-   * Whether that node rejected the request. If not, it runs an older version, and has executed it.
-   */
+  /** Whether that node rejected the request. If not, it has executed it. */
   public boolean wasRejected() {
     return rejected;
   }

@@ -10,7 +10,6 @@ import java.security.cert.X509Certificate;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.ScheduledExecutorService;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLPeerUnverifiedException;
@@ -164,11 +163,6 @@ public final class PeerTransport {
    */
   public void expect(NodeName node, HostPort address) {
     expectedPeers.expect(node, address);
-  }
-
-  /** Returns the members that have or had this address. */
-  public Set<NodeName> expectedAt(HostPort address) {
-    return expectedPeers.at(address);
   }
 
   /** Returns the member at the other end of a connection; empty for plaintext or an issuer. */

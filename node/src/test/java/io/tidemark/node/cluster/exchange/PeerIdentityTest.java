@@ -30,22 +30,16 @@ import org.apache.ratis.proto.grpc.RaftServerProtocolServiceGrpc;
 import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.apache.ratis.thirdparty.com.google.protobuf.Descriptors;
-import org.apache.ratis.thirdparty.io.grpc.CallOptions;
 import org.apache.ratis.thirdparty.io.grpc.ManagedChannel;
 import org.apache.ratis.thirdparty.io.grpc.Server;
-import org.apache.ratis.thirdparty.io.grpc.StatusRuntimeException;
 import org.apache.ratis.thirdparty.io.grpc.netty.NettyChannelBuilder;
 import org.apache.ratis.thirdparty.io.grpc.netty.NettyServerBuilder;
-import org.apache.ratis.thirdparty.io.grpc.stub.ClientCalls;
 import org.apache.ratis.thirdparty.io.grpc.stub.StreamObserver;
 import org.apache.ratis.util.ProtoUtils;
-import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
 
 /** Node n1 sends requests to an address where the intended node may or may not be. */
 @Timeout(60)
@@ -56,16 +50,10 @@ class PeerIdentityTest {
   private static final NodeName N2 = new NodeName("n2");
   private static final NodeName N5 = new NodeName("n5");
 
-  /** The version of the node that responds. The old one neither checks nor names itself. */
-  enum Version {
-    CURRENT,
-    OLD
-  }
-
   private final AtomicInteger senderMismatches = new AtomicInteger();
   private final AtomicInteger receiverMismatches = new AtomicInteger();
   private final AtomicInteger executed = new AtomicInteger();
-  private final AtomicInteger probes = new AtomicInteger();
+
   private final PeerIdentity sender =
       new PeerIdentity(new NodeName("n1"), senderMismatches::incrementAndGet);
   private final ExchangeClient client = new ExchangeClient(PeerTransport.plaintext(), sender);
@@ -91,36 +79,32 @@ class PeerIdentityTest {
     server.shutdownNow();
   }
 
-  @ParameterizedTest
-  @EnumSource
-  void responsesOfTheAddresseeAreAccepted(Version version) throws IOException {
-    serve(version, "n2", OURS);
+  @Test
+  void responsesOfTheAddresseeAreAccepted() throws IOException {
+    serve("n2", OURS);
     assertTrue(applied(N2).reached());
     assertTrue(applied(N2).reached());
     assertEquals("n2", append(N2).join().getServerReply().getReplyId().toStringUtf8());
-    assertEquals(version == Version.OLD ? 1 : 0, probes.get());
+
     assertEquals(0, senderMismatches.get() + receiverMismatches.get());
   }
 
-  @ParameterizedTest
-  @EnumSource
-  void anotherMemberCannotRespondForTheAddressee(Version version) throws IOException {
-    serve(version, "n2", OURS);
+  @Test
+  void anotherMemberCannotRespondForTheAddressee() throws IOException {
+    serve("n2", OURS);
     assertTrue(applied(N2).reached());
-    assertNothingCountsFor(N5, version, new PeerId("n2", OURS));
+    assertNothingCountsFor(N5, new PeerId("n2", OURS));
   }
 
-  @ParameterizedTest
-  @EnumSource
-  void aNodeOfAnotherClusterCannotRespondForItsNamesake(Version version) throws IOException {
-    serve(version, "n5", THEIRS);
-    assertNothingCountsFor(N5, version, new PeerId("n5", THEIRS));
+  @Test
+  void aNodeOfAnotherClusterCannotRespondForItsNamesake() throws IOException {
+    serve("n5", THEIRS);
+    assertNothingCountsFor(N5, new PeerId("n5", THEIRS));
   }
 
-  @ParameterizedTest
-  @EnumSource
-  void aProbeReportsAnotherClusterButFailsForAnotherName(Version version) throws IOException {
-    serve(version, "n2", THEIRS);
+  @Test
+  void aProbeReportsAnotherClusterButFailsForAnotherName() throws IOException {
+    serve("n2", THEIRS);
     assertEquals(THEIRS, probe(N2).clusterId());
     CompletionException e = assertThrows(CompletionException.class, () -> probe(N5));
     assertInstanceOf(WrongPeerException.class, e.getCause());
@@ -128,7 +112,7 @@ class PeerIdentityTest {
 
   @Test
   void aProcessThatStartedBeforeItsNameWasAdmittedAgainIsIgnored() throws IOException {
-    serve(Version.CURRENT, "n2", OURS);
+    serve("n2", OURS);
     admittedAtIndex = 11;
     CompletionException e = assertThrows(CompletionException.class, () -> applied(N2));
     assertTrue(e.getMessage().contains("reached a removed process of node n2"), e.getMessage());
@@ -137,33 +121,20 @@ class PeerIdentityTest {
   }
 
   @Test
-  void anOldNodeIsIdentifiedAgainOnEachConnection() throws Exception {
-    serve(Version.OLD, "n5", OURS);
-    assertTrue(applied(N5).reached());
-    server.shutdownNow().awaitTermination();
-    TestPorts.awaitFree(address.port());
-    serve(Version.OLD, "n2", OURS);
-    Awaitility.await()
-        .until(
-            () ->
-                assertThrows(CompletionException.class, () -> applied(N5)).getCause()
-                    instanceof WrongPeerException);
-  }
-
-  @Test
-  void anOldSenderIsRejectedByTheAddressThatItDialled() throws IOException {
-    serve(Version.CURRENT, "n2", OURS);
-    receiverTransport.expect(N2, new HostPort("n2", 7400));
-    receiverTransport.expect(N5, new HostPort("n5", 7400));
-    assertTrue(appliedWithoutAddressee("n2:7400").reached());
-    assertThrows(StatusRuntimeException.class, () -> appliedWithoutAddressee("n5:7400"));
-    assertEquals(1, executed.get());
+  void aResponseThatNamesNoSenderCountsForNobody() throws IOException {
+    server =
+        NettyServerBuilder.forAddress(new InetSocketAddress("127.0.0.1", address.port()))
+            .addService(ExchangeService.definition(new NamedExchange("n2", OURS)))
+            .build()
+            .start();
+    CompletionException e = assertThrows(CompletionException.class, () -> applied(N2));
+    assertTrue(e.getMessage().contains("without a body or a sender"), e.getMessage());
   }
 
   /** A Ratis upgrade that adds a method must not leave it unchecked. */
   @Test
   void everyRaftMethodHasItsHeadersRead() throws Exception {
-    serve(Version.CURRENT, "n2", OURS);
+    serve("n2", OURS);
     Descriptors.ServiceDescriptor service =
         org.apache.ratis.proto.grpc.GrpcProtos.getDescriptor()
             .findServiceByName("RaftServerProtocolService");
@@ -184,17 +155,17 @@ class PeerIdentityTest {
         .invoke(null);
   }
 
-  private void assertNothingCountsFor(NodeName addressee, Version version, PeerId responder) {
+  private void assertNothingCountsFor(NodeName addressee, PeerId responder) {
     executed.set(0);
     CompletionException e = assertThrows(CompletionException.class, () -> applied(addressee));
     WrongPeerException wrong = assertInstanceOf(WrongPeerException.class, e.getCause());
     assertEquals(responder, wrong.actual());
-    assertEquals(version == Version.CURRENT, wrong.wasRejected());
+    assertTrue(wrong.wasRejected());
     assertThrows(CompletionException.class, () -> append(addressee).join());
     assertEquals(2, senderMismatches.get());
     assertEquals(List.of(addressee.value()), reconnected);
-    assertEquals(version == Version.CURRENT ? 2 : 0, receiverMismatches.get());
-    assertEquals(version == Version.CURRENT ? 0 : 2, executed.get());
+    assertEquals(2, receiverMismatches.get());
+    assertEquals(0, executed.get());
   }
 
   private Applied.Response applied(NodeName node) {
@@ -205,14 +176,6 @@ class PeerIdentityTest {
 
   private Probe.Response probe(NodeName node) {
     return client.call(node, address, PeerRpc.PROBE, new Probe.Request("n1"), 30_000).join();
-  }
-
-  private Applied.Response appliedWithoutAddressee(String dialled) {
-    return ClientCalls.blockingUnaryCall(
-        connect(dialled),
-        PeerRpc.APPLIED.descriptor(),
-        CallOptions.DEFAULT,
-        new Applied.Request(OURS, 3, 9));
   }
 
   /** Over a channel that is built as Ratis builds its own. */
@@ -260,19 +223,16 @@ class PeerIdentityTest {
         .build();
   }
 
-  private void serve(Version version, String name, String clusterId) throws IOException {
+  private void serve(String name, String clusterId) throws IOException {
     NettyServerBuilder builder =
         NettyServerBuilder.forAddress(new InetSocketAddress("127.0.0.1", address.port()));
     PeerExchange exchange = new NamedExchange(name, clusterId);
-    if (version == Version.OLD) {
-      builder.addService(ExchangeService.definition(exchange));
-    } else {
-      PeerIdentity identity =
-          new PeerIdentity(new NodeName(name), receiverMismatches::incrementAndGet);
-      identity.setCluster(clusterId);
-      identity.setRaft(new FakeRaft(10));
-      ExchangeService.addTo(builder, exchange, receiverTransport, identity);
-    }
+
+    PeerIdentity identity =
+        new PeerIdentity(new NodeName(name), receiverMismatches::incrementAndGet);
+    identity.setCluster(clusterId);
+    identity.setRaft(new FakeRaft(10));
+    ExchangeService.addTo(builder, exchange, receiverTransport, identity);
     server = builder.addService(new Follower(name, clusterId)).build().start();
   }
 
@@ -312,7 +272,7 @@ class PeerIdentityTest {
 
     @Override
     public CompletableFuture<Probe.Response> probe(Probe.Request request) {
-      probes.incrementAndGet();
+
       return CompletableFuture.completedFuture(
           new Probe.Response(
               name,
