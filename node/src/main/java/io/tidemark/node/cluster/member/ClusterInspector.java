@@ -5,7 +5,6 @@ import io.tidemark.core.value.Membership;
 import io.tidemark.core.value.NodeName;
 import io.tidemark.node.cluster.exchange.Admit;
 import io.tidemark.node.cluster.exchange.ExchangeClient;
-import io.tidemark.node.cluster.exchange.Inquiry;
 import io.tidemark.node.cluster.exchange.PeerRpc;
 import io.tidemark.node.cluster.exchange.Probe;
 import io.tidemark.node.cluster.exchange.ProbeStore;
@@ -165,19 +164,8 @@ final class ClusterInspector implements ChangePlan.ClusterAccess {
                           .formatted(node, fault)))
           .orElse(null);
     } catch (CompletionException e) {
-      return isExempt(node, address)
-          ? null
-          : notYet("node %s has not tested the archive: %s".formatted(node, Causes.message(e)));
+      return notYet("node %s has not tested the archive: %s".formatted(node, Causes.message(e)));
     }
-  }
-
-  private boolean isExempt(NodeName node, HostPort address) {
-    Inquiry.Request request = new Inquiry.Request(division.clusterId());
-    return client
-        .call(node, address, PeerRpc.STATUS, request, REQUEST_MILLIS_MAX)
-        .thenApply(status -> AdmissionCheck.isExempt(status.version()))
-        .exceptionally(_ -> false)
-        .join();
   }
 
   /** A new node gets the leader's files, which may still need a former key during a rotation. */

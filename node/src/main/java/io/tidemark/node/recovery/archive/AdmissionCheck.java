@@ -55,11 +55,6 @@ public final class AdmissionCheck {
     }
   }
 
-  /** Returns whether a release is too early to take the test. */
-  public static boolean isExempt(String version) {
-    return version.matches("(0|1\\.[01])\\..*");
-  }
-
   /** Takes the test on the candidate. Never blocks, and completes normally in a bounded time. */
   public static CompletableFuture<StoreProbe.Result> respond(
       @Nullable ArchiveLocation location, UUID marker) {

@@ -8,11 +8,9 @@ import io.tidemark.archive.ArchiveKeys;
 import io.tidemark.node.support.objectstore.ArchiveLocation;
 import io.tidemark.node.support.objectstore.InMemoryStore;
 import java.io.IOException;
-import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -38,17 +36,12 @@ final class AdmissionCheckTest {
   }
 
   @Test
-  void onlyAnEarlierVersionMaySkipTheTest() {
+  void anUnreachableCandidateHasNotPassed() {
     AdmissionCheck.Candidate unreachable =
         (_, _) -> CompletableFuture.failedFuture(new IOException());
     assertThrows(
         CompletionException.class,
         () -> AdmissionCheck.run(leaders, new ProbeNames(), unreachable));
-    assertEquals(
-        List.of("1.0.0", "1.1.0"),
-        Stream.of("1.0.0", "1.1.0", "1.2.0-SNAPSHOT", "1.10.0")
-            .filter(AdmissionCheck::isExempt)
-            .toList());
   }
 
   @Test
