@@ -50,7 +50,6 @@ record ImportBatch(List<DocumentRow> rows) {
     return batches;
   }
 
-  /** Leaves out the options that are not set, because earlier releases refuse those fields. */
   ImportRequest request(boolean dryRun, FileOptions options) {
     return new ImportRequest(
         rows.stream().map(ImportBatch::toRequest).toList(),

@@ -9,7 +9,6 @@ import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpMethod;
 import io.netty.handler.codec.http.HttpRequest;
 import io.netty.handler.codec.http.HttpResponse;
-import io.netty.handler.codec.http.HttpResponseStatus;
 import io.netty.handler.codec.http.HttpStatusClass;
 import io.netty.handler.codec.http.HttpVersion;
 import io.tidemark.core.line.GapRecord;
@@ -74,12 +73,7 @@ record ForwardedCounters(Forwarder forwarder, Channel connection) implements Cou
         client,
         head(HttpMethod.GET, "/v1/namespaces/%s/counter/deleted".formatted(name)),
         new byte[0],
-        json -> read(json, DeletedCounter.class),
-        // A voter of version 1.2.0 lacks the route, and must still be able to create keys.
-        details ->
-            details.status() == HttpResponseStatus.NOT_FOUND.code()
-                ? Problem.refused(Problem.Code.NAMESPACE_NOT_FOUND, details.detail())
-                : problem(details));
+        json -> read(json, DeletedCounter.class));
   }
 
   @Override
@@ -123,15 +117,7 @@ record ForwardedCounters(Forwarder forwarder, Channel connection) implements Cou
 
   private <T> Result<T> call(
       Client client, HttpRequest head, byte[] body, Function<byte[], T> parse) {
-    return call(client, head, body, parse, ForwardedCounters::problem);
-  }
 
-  private <T> Result<T> call(
-      Client client,
-      HttpRequest head,
-      byte[] body,
-      Function<byte[], T> parse,
-      Function<ProblemDetails, Problem> toProblem) {
     // While access is open, an invalid password is tolerated. The voter has no use for it.
     String secret = client.login().credential().text();
     if (secret != null
@@ -149,7 +135,7 @@ record ForwardedCounters(Forwarder forwarder, Channel connection) implements Cou
       byte[] json = response.complete.get(WAIT_SECONDS_MAX, TimeUnit.SECONDS);
       return response.succeeded
           ? Result.of(parse.apply(json))
-          : Result.failure(toProblem.apply(read(json, ProblemDetails.class)));
+          : Result.failure(problem(read(json, ProblemDetails.class)));
     } catch (ExecutionException | TimeoutException e) {
       request.cancel();
       return Result.failure(NO_RESPONSE);

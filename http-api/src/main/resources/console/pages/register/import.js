@@ -107,7 +107,7 @@ function done(name, report) {
   );
 }
 
-/** @param {ImportPreview | undefined} preview missing if an older node responds, during an upgrade */
+/** @param {ImportPreview | undefined} preview  */
 function asRead(preview) {
   if (!preview?.rows.length) return nothing;
   const { rows, documents, first_date: first, last_date: last } = preview;

@@ -52,7 +52,7 @@ final class CheckDiskCommand implements Callable<Integer> {
         spec, client, Checks.evaluate("disk", client, checks -> checks.disk(thresholds, limits())));
   }
 
-  /** Returns null if the limits are unknown; an older version doesn't report them. */
+  /** Returns null if the limits are unknown. */
   private @Nullable LimitsReport limits() {
     return client.call(ApiCall.get("/v1/cluster/limits")) instanceof ApiResult.Response response
             && response.succeeded()

@@ -2,10 +2,7 @@ package io.tidemark.tools.client;
 
 import picocli.CommandLine.Option;
 
-/**
- * Asks for a dry run in the query. Use it only on the routes of namespaces, documents and
- * transactions: elsewhere, versions before 1.2.0 ignore the parameter, and make the change.
- */
+/** Asks for a dry run in the query. */
 public final class DryRunOption {
 
   @Option(names = "--dry-run", description = "Show the result, and change nothing.")

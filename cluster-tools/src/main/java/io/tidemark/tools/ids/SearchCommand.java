@@ -97,7 +97,7 @@ public final class SearchCommand implements Callable<Integer> {
     return ExitCode.OK.code();
   }
 
-  /** Describes the best match. A node of an earlier release sends no summary. */
+  /** Describes the best match. */
   private static String answer(SearchResult found) {
     SearchMatch best = found.matches().getFirst();
     if (best.summary() == null) {

@@ -1,7 +1,6 @@
 package io.tidemark.node.cluster.exchange;
 
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 
 /** Waits until the receiver has applied a log index. */
 public final class Applied {
@@ -21,11 +20,8 @@ public final class Applied {
    * @param issuers the incarnations of the receiver's issuers that have applied it too
    */
   public record Response(boolean reached, long appliedIndex, List<Long> issuers) {
-    /** Older versions send no issuers. */
-    public Response(boolean reached, long appliedIndex, @Nullable List<Long> issuers) {
-      this.reached = reached;
-      this.appliedIndex = appliedIndex;
-      this.issuers = issuers == null ? List.of() : List.copyOf(issuers);
+    public Response {
+      issuers = List.copyOf(issuers);
     }
 
     public Response(boolean reached, long appliedIndex) {

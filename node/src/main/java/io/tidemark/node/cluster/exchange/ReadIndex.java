@@ -21,7 +21,7 @@ public final class ReadIndex {
    */
   public record Response(long index, long term) {
 
-    /** Creates a response without a term, as earlier versions send it. */
+    /** Creates a response without a term. */
     public Response(long index) {
       this(index, 0);
     }

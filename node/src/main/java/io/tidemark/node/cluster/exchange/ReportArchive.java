@@ -11,6 +11,6 @@ public final class ReportArchive {
   /** Names the sender's cluster. */
   public record Request(String clusterId) {}
 
-  /** The receiver's status. An older version sends no history. */
+  /** The receiver's status. */
   public record Response(ArchiveStatus status, @Nullable HistoryStatus history) {}
 }

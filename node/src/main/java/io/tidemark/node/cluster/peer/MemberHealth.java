@@ -21,10 +21,9 @@ import java.util.Set;
  * @param snapshotStalledMillis how long the writing of a snapshot has made no progress
  * @param archiveFault why it could not write the archive if it led; empty if it could, or there is
  *     no archive. Before its first test, a text that says so
- * @param slowApplyMillis how long it has recently waited to apply entries, counting only slow
- *     waits; 0 from an earlier version
+ * @param slowApplyMillis how long it has recently waited to apply entries, counting only slow waits
  * @param lateVoters the voters that have recently responded too late to its requests for votes
- * @param draining whether it is drained or stopping; false from an earlier version
+ * @param draining whether it is drained or stopping
  */
 public record MemberHealth(
     long appliedIndex,
@@ -44,12 +43,12 @@ public record MemberHealth(
   /** How many responses of each peer are evaluated. */
   public static final int RESPONSES = 20;
 
-  /** Stands in for a member that has reported nothing, such as one of an earlier version. */
+  /** Stands in for a member that has reported nothing. */
   public static final MemberHealth UNKNOWN = new MemberHealth(-1, true, "", "", 0, Map.of());
 
   public MemberHealth {
     lateResponses = Map.copyOf(lateResponses);
-    // An earlier version doesn't send these fields.
+    // A member that is too old to send these must still be recognized; see MinimumLevel.
     links = links == null ? Map.of() : Map.copyOf(links);
     gaveWay = Objects.requireNonNullElse(gaveWay, "");
     archiveFault = Objects.requireNonNullElse(archiveFault, "");
