@@ -6,13 +6,8 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 
-/**
- * Decides in which order a rolling restart takes the nodes, and what it waits for.
- *
- * @param asyncOutage whether the leader fails to write the archive in {@code async}. It would hand
- *     over if another voter could, so this covers the voters of 1.1.0, which report no fault
- */
-record RestartRules(ClusterRoster roster, boolean asyncOutage) {
+/** Decides in which order a rolling restart takes the nodes, and what it waits for. */
+record RestartRules(ClusterRoster roster) {
 
   /**
    * Voters that can't write the archive come first, because the restart may correct them, and among
@@ -37,10 +32,7 @@ record RestartRules(ClusterRoster roster, boolean asyncOutage) {
         node.lacksArchive()
             && roster.member(roster.leader()).filter(Entry::lacksArchive).isPresent();
     List<String> problems = unhealthy(!repairs);
-    if (!asyncOutage
-        && node.isVoter()
-        && !node.lacksArchive()
-        && otherVoters(node).allMatch(Entry::lacksArchive)) {
+    if (node.isVoter() && !node.lacksArchive() && otherVoters(node).allMatch(Entry::lacksArchive)) {
       otherVoters(node).map(RestartRules::archiveProblem).forEach(problems::add);
     }
     return problems;
@@ -55,8 +47,7 @@ record RestartRules(ClusterRoster roster, boolean asyncOutage) {
   List<String> afterRestart(Entry before, Entry node) {
     List<String> problems = unhealthy(true);
     // If all nodes serve through an outage of the whole store, a restart makes nothing worse.
-    boolean outage =
-        asyncOutage || (before.lacksArchive() && otherVoters(node).allMatch(Entry::lacksArchive));
+    boolean outage = before.lacksArchive() && otherVoters(node).allMatch(Entry::lacksArchive);
     if (node.isReady() && node.incarnation() <= before.incarnation()) {
       problems.addFirst("%s still runs as before".formatted(node.name()));
     } else if (node.lacksArchive() && !(outage && problems.isEmpty())) {

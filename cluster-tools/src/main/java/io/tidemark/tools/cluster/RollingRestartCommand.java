@@ -1,9 +1,6 @@
 package io.tidemark.tools.cluster;
 
-import io.tidemark.http.api.archive.ArchiveProgress;
-import io.tidemark.http.api.archive.ArchiveReport;
 import io.tidemark.http.api.cluster.Cluster;
-import io.tidemark.node.recovery.archive.ArchiveStatus;
 import io.tidemark.server.command.ExitCode;
 import io.tidemark.tools.client.ApiCall;
 import io.tidemark.tools.client.ApiResult;
@@ -63,7 +60,7 @@ final class RollingRestartCommand implements Callable<Integer> {
     if (found.isEmpty()) {
       return ExitCode.UNREACHABLE.code();
     }
-    List<String> order = rules(found.get()).order();
+    List<String> order = new RestartRules(found.get()).order();
     found.get().members().forEach(this::warnOfArchive);
     if (!consent.confirm("Will restart %s, in this order.".formatted(order), "yes")) {
       return ExitCode.FAILED.code();
@@ -89,7 +86,7 @@ final class RollingRestartCommand implements Callable<Integer> {
               .formatted(steps.waitingFor(), name));
     }
     Entry before = healthy.get().member(name).orElseThrow();
-    if (rules(healthy.get()).drains(before)) {
+    if (new RestartRules(healthy.get()).drains(before)) {
       say("%s: draining".formatted(name));
       if (steps.drain(name) instanceof Ended.Failed(int exitCode)) {
         return exitCode;
@@ -132,28 +129,6 @@ final class RollingRestartCommand implements Callable<Integer> {
     }
   }
 
-  private RestartRules rules(ClusterRoster roster) {
-    return new RestartRules(
-        roster, roster.members().stream().anyMatch(Entry::lacksArchive) && isAsyncOutage());
-  }
-
-  private boolean isAsyncOutage() {
-    return client.call(ApiCall.get("/v1/cluster/archive")) instanceof ApiResult.Response response
-        && response.succeeded()
-        && response
-            .tryAs(ArchiveReport.class)
-            .filter(report -> "async".equals(report.mode()))
-            .map(ArchiveReport::writer)
-            .map(ArchiveProgress::error)
-            .filter(error -> !concernsOnlyABase(error))
-            .isPresent();
-  }
-
-  /** The leader still writes segments then. In 1.1.0, only the text of the error tells. */
-  private static boolean concernsOnlyABase(String error) {
-    return error.contains(ArchiveStatus.BASE_FAILED) || error.contains(ArchiveStatus.BASE_PENDING);
-  }
-
   private int failed(ExitCode exitCode, String line) {
     return CommandOutput.fail(spec, Failure.of(exitCode, line));
   }
@@ -169,7 +144,7 @@ final class RollingRestartCommand implements Callable<Integer> {
                   known ->
                       known
                           .member(name)
-                          .map(node -> String.join(", ", rule.apply(rules(known), node)))
+                          .map(node -> String.join(", ", rule.apply(new RestartRules(known), node)))
                           .orElse(name + " is not a member"))
               .orElse("no endpoint returns the cluster status");
       if (reasonToWait.isEmpty()) {

@@ -9,8 +9,6 @@ import io.tidemark.server.FakeNode;
 import io.tidemark.tools.CommandRun;
 import java.util.List;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
 /** The node and member commands, against a fake node. */
 final class NodeCommandsTest {
@@ -152,33 +150,23 @@ final class NodeCommandsTest {
     ClusterRoster.Entry n1 = roster.member("n1").orElseThrow();
     assertEquals(
         "n1 still runs as before, " + waited,
-        String.join(", ", new RestartRules(roster, false).afterRestart(n1, n1)));
+        String.join(", ", new RestartRules(roster).afterRestart(n1, n1)));
   }
 
-  @ParameterizedTest
-  @CsvSource(
-      delimiter = '|',
-      value = {
-        "sync | down | n2 is back, but",
-        "async | down | n1: restarting",
-        "async | a base was not written: too large | n2 is back, but",
-        "async | a segment is missing; a new base is being written | n2 is back, but"
-      })
-  void aRollingRestartNamesAVoterWithoutTheArchiveAndPassesOnlyAnOutage(
-      String mode, String error, String expected) {
-    // One body serves as the status of both the cluster and the archive.
+  @Test
+  void aRollingRestartStopsAtAVoterWithoutTheArchive() {
     String status =
         """
-        {"leader":"n1","mode":"%s","writer":{"error":"%s"},"members":[
+        {"leader":"n1","members":[
         {"name":"n1","role":"voter","state":"up","raft_role":"leader","ready":true,"lag":0,
          "raft_address":"h:1"},
         {"name":"n2","role":"voter","state":"up","raft_role":"follower","ready":true,"lag":0,
          "raft_address":"h:2","incarnation":%d,"archive_fault":"denied"}]}
         """;
 
-    try (FakeNode node = FakeNode.answering(200, status.formatted(mode, error, 2))) {
+    try (FakeNode node = FakeNode.answering(200, status.formatted(2))) {
       for (int i = 0; i < 3; i++) {
-        node.first(status.formatted(mode, error, 1));
+        node.first(status.formatted(1));
       }
       String err =
           CommandRun.run(
@@ -191,7 +179,7 @@ final class NodeCommandsTest {
                   node.url())
               .err();
       assertTrue(err.startsWith("warning: n2 can't write the archive: denied"), err);
-      assertTrue(err.contains(expected), err);
+      assertTrue(err.contains("n2 is back, but"), err);
     }
   }
 

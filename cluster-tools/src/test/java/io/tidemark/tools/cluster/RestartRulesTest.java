@@ -47,14 +47,6 @@ final class RestartRulesTest {
     assertEquals(FAULT, afterRestart("denied", "denied", "denied", "denied unready").getFirst());
   }
 
-  @Test
-  void anUpgradePassesAnOutageThatEarlierVersionsDoNotReport() {
-    RestartRules first = new RestartRules(rules("ok", "ok", "denied").roster(), true);
-    assertEquals(List.of(), first.afterRestart(voter("n3", "ok", 1), member(first, "n3")));
-    RestartRules last = new RestartRules(rules("ok", "denied", "denied").roster(), true);
-    assertEquals(List.of(), last.beforeRestart(member(last, "n1")));
-  }
-
   private static List<String> afterRestart(String formerStateOfN3, String... states) {
     RestartRules rules = rules(states);
     return rules.afterRestart(voter("n3", formerStateOfN3, 1), member(rules, "n3"));
@@ -70,7 +62,7 @@ final class RestartRulesTest {
         IntStream.range(0, states.length)
             .mapToObj(i -> voter("n" + (i + 1), states[i], 2))
             .toList();
-    return new RestartRules(new ClusterRoster("c", "n1", 1, voters, "", ""), false);
+    return new RestartRules(new ClusterRoster("c", "n1", 1, voters, "", ""));
   }
 
   private static Entry voter(String name, String state, long incarnation) {
