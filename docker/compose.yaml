@@ -75,7 +75,7 @@ services:
     profiles: [balancer]
     command: ["haproxy", "-W", "-db", "-f", "/etc/tidemark/haproxy.cfg"]
     ports: ["127.0.0.1:8090:8090"]
-    # The nodes trust this name. A container of 1.0.0, which passes on a forged X-Forwarded-For, doesn't have it.
+    # The nodes trust this name.
     networks: {default: {aliases: [trusted-balancer]}}
     volumes: ["./haproxy/haproxy.cfg:/etc/tidemark/haproxy.cfg:ro"]
     user: "65532"

@@ -4,9 +4,8 @@ services:
     # If the pull fails, "up" continues, because the service "root-key" can build this image.
     image: ${TIDEMARK_IMAGE:-tidemark:latest}
     environment:
-      # The image's default for TIDEMARK_TRUSTED_PROXIES. The final dot turns off the machine's search domains.
-      - TRUSTED_BALANCER=trusted-balancer.
-      - TIDEMARK_TRUSTED_PROXIES
+      # HAProxy's alias. The final dot turns off the machine's search domains.
+      - TIDEMARK_TRUSTED_PROXIES=${TIDEMARK_TRUSTED_PROXIES:-trusted-balancer.}
     read_only: true
     tmpfs:
       - /tmp

@@ -29,8 +29,7 @@ public final class ContainerEntry {
   /** Runs the {@code tidemark} command. */
   public static void main(String[] given) {
     String[] args =
-        withBalancer(withMasterKey(List.of(given), System.getenv(), MASTER_KEY), System.getenv())
-            .toArray(String[]::new);
+        withMasterKey(List.of(given), System.getenv(), MASTER_KEY).toArray(String[]::new);
     String options = System.getenv().getOrDefault("TIDEMARK_JAVA_OPTS", "").strip();
     String role = args.length > 0 ? args[0] : "";
     // The image's entry point has a voter's options, so an issuer always starts over with its own.
@@ -57,25 +56,6 @@ public final class ContainerEntry {
     }
     List<String> words = new ArrayList<>(args);
     words.addAll(1, List.of("--encryption-key-file", file.toString()));
-    return words;
-  }
-
-  /**
-   * Makes a node trust the load balancer of the Compose files, unless other proxies are named.
-   * Those files can't set {@code TIDEMARK_TRUSTED_PROXIES}, because an image of 1.0.0 would then
-   * refuse to start.
-   */
-  static List<String> withBalancer(List<String> args, Map<String, String> variables) {
-    String balancer = variables.getOrDefault("TRUSTED_BALANCER", "");
-    if (balancer.isEmpty()
-        || args.isEmpty()
-        || !List.of("server", "issuer").contains(args.getFirst())
-        || !variables.getOrDefault("TIDEMARK_TRUSTED_PROXIES", "").isEmpty()
-        || args.stream().anyMatch(word -> word.startsWith("--trusted-proxies"))) {
-      return args;
-    }
-    List<String> words = new ArrayList<>(args);
-    words.addAll(1, List.of("--trusted-proxies", balancer));
     return words;
   }
 

@@ -60,23 +60,4 @@ final class ContainerEntryTest {
 
     assertEquals(List.of("-XX:-UseSerialGC", "-XX:+UseG1GC"), words.subList(2, 4));
   }
-
-  @Test
-  void aNodeTrustsTheBalancerUnlessOtherProxiesAreNamed() {
-    Map<String, String> compose = Map.of("TRUSTED_BALANCER", "10.0.0.5");
-    Map<String, String> named =
-        Map.of("TRUSTED_BALANCER", "10.0.0.5", "TIDEMARK_TRUSTED_PROXIES", "10.0.0.6");
-    for (String role : List.of("server", "issuer")) {
-      List<String> args = List.of(role);
-      assertEquals(
-          List.of(role, "--trusted-proxies", "10.0.0.5"),
-          ContainerEntry.withBalancer(args, compose));
-      assertEquals(args, ContainerEntry.withBalancer(args, Map.of()));
-      assertEquals(args, ContainerEntry.withBalancer(args, named));
-    }
-    for (List<String> args :
-        List.of(List.of("version"), List.of("server", "--trusted-proxies=::1"))) {
-      assertEquals(args, ContainerEntry.withBalancer(args, compose));
-    }
-  }
 }
