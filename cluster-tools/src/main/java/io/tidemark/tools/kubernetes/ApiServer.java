@@ -29,15 +29,6 @@ final class ApiServer {
   private final Path account;
   private final String namespace;
 
-  /** The service account's Role doesn't allow a request. */
-  static final class ForbiddenException extends IOException {
-    private static final long serialVersionUID = 1L;
-
-    ForbiddenException(String message) {
-      super(message + "; use the chart of this image's version");
-    }
-  }
-
   /** Uses the files {@code token} and {@code namespace} in the directory {@code account}. */
   ApiServer(HttpClient http, URI server, Path account) throws IOException {
     this.http = http;
@@ -121,9 +112,10 @@ final class ApiServer {
       String message =
           "Kubernetes refused %s %s with status %d: %s"
               .formatted(method, path, response.statusCode(), response.body().strip());
-      throw response.statusCode() == FORBIDDEN
-          ? new ForbiddenException(message)
-          : new IOException(message);
+      throw new IOException(
+          response.statusCode() == FORBIDDEN
+              ? message + "; use the chart of this image's version"
+              : message);
     }
     return response;
   }

@@ -3,7 +3,6 @@ package io.tidemark.tools.kubernetes;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Consumer;
 
 /**
  * Decides from what earlier runs have left whether the voters form a cluster, continue one, or wait
@@ -16,7 +15,7 @@ import java.util.function.Consumer;
 record Installation(Release release, int voters, String domain, String backup) {
 
   /** Creates or corrects the record. Safe to repeat after a failure at any point. */
-  void record(Consumer<String> log) throws IOException, InterruptedException, RefusedException {
+  void record() throws IOException, InterruptedException, RefusedException {
     Optional<ClusterRecord> found = ClusterRecord.find(release);
     ClusterRecord record = found.isPresent() ? continued(found.get()) : created();
     if (found.isEmpty()) {
@@ -27,15 +26,7 @@ record Installation(Release release, int voters, String domain, String backup) {
     } else if (!record.equals(found.get())) {
       record.save();
     }
-    try {
-      new ClusterIdCopy(release).createOrUpdate(record.get(ClusterRecord.CLUSTER_ID));
-    } catch (ApiServer.ForbiddenException e) {
-      if (!record.hasCluster()) {
-        throw e;
-      }
-      // An older chart lacks the permission, and must still be able to upgrade its image.
-      log.accept("warning: " + e.getMessage());
-    }
+    new ClusterIdCopy(release).createOrUpdate(record.get(ClusterRecord.CLUSTER_ID));
   }
 
   private ClusterRecord continued(ClusterRecord record)

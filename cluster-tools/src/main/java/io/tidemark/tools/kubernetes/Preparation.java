@@ -33,7 +33,7 @@ final class Preparation {
    */
   void record(int voters, String domain, String backup)
       throws IOException, InterruptedException, RefusedException {
-    new Installation(release, voters, domain, backup).record(log);
+    new Installation(release, voters, domain, backup).record();
   }
 
   void rootKey() throws IOException, InterruptedException, RefusedException {

@@ -13,7 +13,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 /** An API server on loopback that stores objects and checks tokens and resource versions. */
@@ -30,8 +29,6 @@ final class FakeApiServer implements AutoCloseable {
   private boolean failureIsApplied;
 
   /** Paths that the account may neither read nor change. */
-  final Set<String> forbidden = ConcurrentHashMap.newKeySet();
-
   FakeApiServer(Path account) throws IOException {
     this.account = account;
     Files.writeString(account.resolve("namespace"), "ids");
@@ -74,7 +71,7 @@ final class FakeApiServer implements AutoCloseable {
         ("Bearer " + TOKEN).equals(exchange.getRequestHeaders().getFirst("Authorization"));
     boolean fails = !exchange.getRequestMethod().equals("GET") && writesUntilFailure-- == 0;
     int status = known ? 403 : 401;
-    if (known && !forbidden.contains(path) && (!fails || failureIsApplied)) {
+    if (known && (!fails || failureIsApplied)) {
       status =
           apply(
               exchange.getRequestMethod(),

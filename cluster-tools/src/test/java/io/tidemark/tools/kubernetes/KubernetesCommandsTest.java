@@ -332,14 +332,6 @@ final class KubernetesCommandsTest {
   }
 
   @Test
-  void anOlderChartCanUpgradeItsImage() throws Exception {
-    install(3);
-    kubernetes.forbidden.add("secrets/tm-identity");
-    prepare(5);
-    assertEquals(5, ClusterRecord.read(release).voters());
-  }
-
-  @Test
   void theDomainCanBeCorrectedUntilTheClusterHasFormed() throws Exception {
     preparation.record(3, "wrong", "");
     install(3);
