@@ -26,9 +26,6 @@ import org.junit.jupiter.api.io.TempDir;
 final class ManualTest {
   private static final Path DOCS = ROOT.resolve("docs");
 
-  /** These exist only because messages of earlier versions name them. */
-  private static final Set<String> FORWARDING_PAGES = Set.of("operations.md", "security.md");
-
   private static final Pattern CODE_SPAN = Pattern.compile("`[^`\n]*`");
   private static final Pattern RELATIVE_LINK = Pattern.compile("]\\((?![a-z]+:)([^)\\s]+)\\)");
   private static final Pattern HEADING = Pattern.compile("(?m)^#+ (.*)$");
@@ -71,7 +68,7 @@ final class ManualTest {
         pages(DOCS).stream()
             .filter(page -> !page.equals(index) && !page.getParent().endsWith("adr"))
             .map(page -> DOCS.relativize(page).toString())
-            .filter(page -> !links.contains(page) && !FORWARDING_PAGES.contains(page))
+            .filter(page -> !links.contains(page))
             .toList());
   }
 
