@@ -193,7 +193,6 @@ final class UpgradeIT {
     cluster.awaitAllConnected();
     cluster.nodes().forEach(this::takeSnapshot);
     cluster.transferLeadership(n1);
-
     String finished = cluster.run("upgrade", "finish", "--yes");
     assertTrue(
         finished.contains("rose from %d to %d".formatted(level, FeatureLevel.LATEST)), finished);

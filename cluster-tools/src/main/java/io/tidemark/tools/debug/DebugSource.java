@@ -133,7 +133,6 @@ record DebugSource(String name, @Nullable Endpoint endpoint, String unreachableR
       ApiResult result = new ApiClient(List.of(target)).call(file.getValue());
       if (result instanceof ApiResult.Response response) {
         noted.put("status", response.status());
-
         archive.add(name + "/" + file.getKey(), Redaction.apply(response.text()));
       } else {
         noted.put("trouble", result.why());

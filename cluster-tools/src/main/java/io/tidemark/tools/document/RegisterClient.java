@@ -67,7 +67,6 @@ final class RegisterClient implements RegisterAccess {
         problem.map(ProblemDetails::errors).orElse(List.of()).stream()
             .map(error -> new FieldFault(error.field(), error.detail(), codeOf(error)))
             .toList();
-
     if (faults.stream().anyMatch(Refused::namesRow)) {
       return new Refused(faults);
     }

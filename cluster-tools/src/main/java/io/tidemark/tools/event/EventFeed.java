@@ -23,7 +23,6 @@ public final class EventFeed {
   private String last;
   private boolean more;
   private boolean full;
-
   private String scope = "";
 
   /**
@@ -72,7 +71,6 @@ public final class EventFeed {
     }
     scope = response.scope();
     more = response.moreEvents().orElse(false);
-
     List<String> lines = response.text().lines().toList();
     String gap = "";
     if (!lines.isEmpty() && !ApiJson.MAPPER.readTree(lines.getFirst()).has("id")) {

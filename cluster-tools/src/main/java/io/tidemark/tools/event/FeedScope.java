@@ -13,7 +13,6 @@ public final class FeedScope {
 
   /** Describes a scope for users. */
   public static String describe(String scope) {
-
     return scope.equals(CLUSTER)
         ? "scope cluster: the events of all tenants"
         : "scope %s: the events of this tenant only; a key with role cluster-auditor reads all"

@@ -41,7 +41,6 @@ final class NamespaceListCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws JsonProcessingException {
-
     return Pages.print(
         spec,
         client,

@@ -55,7 +55,6 @@ public final class Pages {
       Function<T, List<String>> row,
       Function<P, String> summary)
       throws JsonProcessingException {
-
     String itemsField =
         Stream.of(type.getRecordComponents())
             .filter(component -> component.getType() == List.class)

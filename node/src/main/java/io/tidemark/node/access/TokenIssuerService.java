@@ -66,7 +66,6 @@ public final class TokenIssuerService {
       TokenIssuer requested,
       String given,
       Omitted omitted) {
-
     new HandoutCheck(state, context.caller())
         .requireWithinOwn(Restrictions.NONE, Handout.TOKEN_ISSUER);
     AccessControlService.requireAllowed(context.tenant(), requested.grants());
@@ -75,7 +74,6 @@ public final class TokenIssuerService {
     if (shared != null) {
       throw ProblemException.of(shared);
     }
-
     String from = trusted.keysFrom();
     if (!from.isEmpty() && !PublicKeyFetcher.isAllowed(from)) {
       throw missing("the keys of an issuer are fetched by https only, or by http from localhost");
@@ -173,7 +171,6 @@ public final class TokenIssuerService {
       warnings.add(
           "its subjects overlap with those of %s; narrow or remove one of them".formatted(other));
     }
-
     if (tokenIssuer.keys().size() >= TokenIssuerRecord.KEYS_MAX) {
       warnings.add(
           "it is at the limit of %d keys, so further keys of its JWKS are ignored; %s"

@@ -132,7 +132,6 @@ final class IdempotentCommands {
     if (namespace == null) {
       return Finish.with(needsNamespace("a ref"));
     }
-
     if (IssuingRules.isImplicit(namespace)) {
       return Finish.with(
           Problem.refused(

@@ -111,7 +111,6 @@ public final class NamespaceService {
       Options options) {
     SequenceForecast.requireKnownZone(name, rule);
     requireSupported(name, rule);
-
     EpochFloor floor = state.ungated().readLocal(view -> view.cluster().floor());
     // Only a restored cluster needs the flag.
     boolean asserted = neverIssued && floor.values() > 0;
@@ -121,7 +120,6 @@ public final class NamespaceService {
     commands.requireReady();
     NamespaceRule zoned = ClosingCheck.inZone(rule);
     closings.require(context.caller(), name, zoned, wall.millis());
-
     return changes.apply(
         context,
         name,

@@ -38,7 +38,6 @@ public final class LimitService {
 
   /** Changes limits for the whole cluster. */
   public Status set(RequestContext context, LimitCommand.SetLimits change) {
-
     var set = commands.untilProposed(context, change, LimitOutcome.LimitsSet.class).outcome();
     return state.readLocal(view -> status(view, set.limits()));
   }

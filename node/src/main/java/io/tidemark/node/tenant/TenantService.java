@@ -67,7 +67,6 @@ public final class TenantService {
   /** Creates a tenant or changes the limits that are not kept. */
   public TenantChange putTenant(
       RequestContext context, TenantId name, TenantLimits limits, TenantLimits.Kept kept) {
-
     Optional<TenantRecord> stored =
         state.ungated().read(view -> Optional.ofNullable(TenantRecord.of(view, name)));
     var command =

@@ -127,7 +127,6 @@ final class TrustedTokenIssuersTest {
   @Test
   void anOverlapIsRefused() {
     put("a", Role.ADMIN, "ops/*", jwks(1));
-
     Problem refused = problemOf(() -> put("b", Role.READER, "ops/ann", jwks(1)));
     assertEquals(Problem.Code.RULE_INVALID, refused.code());
     assertContains("overlap with those of a", refused.detail());

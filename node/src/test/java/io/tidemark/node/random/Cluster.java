@@ -197,7 +197,6 @@ final class Cluster implements AutoCloseable {
   }
 
   private void applied(Envelope envelope, Outcome outcome) {
-
     if (outcome instanceof Outcome.Rejected) {
       clock.commandRejected();
     } else {

@@ -90,7 +90,6 @@ final class IssueSteps {
       NamespaceKey key,
       String text,
       Function<RequestContext, DocumentService.Document> request) {
-
     client
         .send(key.tenant(), text, request)
         .ifPresent(document -> client.ledger().cancellations().confirmed(key, document));
@@ -164,7 +163,6 @@ final class IssueSteps {
   }
 
   private static void checkDate(Cluster cluster, NamespaceKey key, SequenceRule rule, String ref) {
-
     RefKey refKey = RefKey.of(cluster.issuing(key), ref);
     RefRecord stored =
         cluster

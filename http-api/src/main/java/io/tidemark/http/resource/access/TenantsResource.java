@@ -74,7 +74,6 @@ final class TenantsResource {
       @QueryValue("page_token") @Nullable String pageToken,
       @QueryValue @Nullable String search,
       @QueryValue @Nullable TenantState state) {
-
     int size = pageSize == null ? Integer.MAX_VALUE - 1 : pageSize;
     List<TenantStatus> found =
         service()

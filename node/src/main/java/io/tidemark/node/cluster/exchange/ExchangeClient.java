@@ -243,7 +243,6 @@ public final class ExchangeClient implements AutoCloseable {
       private @Nullable Received<A> response;
 
       Receiver(CompletableFuture<Received<A>> future) {
-
         this.future = future;
       }
 

@@ -28,7 +28,6 @@ final class ChangePlan {
   static final long LAG_ENTRIES_MAX = 1_000;
 
   private final NodeName self;
-
   private final ClusterAccess cluster;
 
   /** Requests to other nodes that planning needs. Every method may block for a bounded time. */
@@ -93,7 +92,6 @@ final class ChangePlan {
   record Joining(NodeName node, HostPort address, long admittedAtIndex) implements Admission {}
 
   ChangePlan(NodeName self, ClusterAccess cluster) {
-
     this.self = self;
     this.cluster = cluster;
   }

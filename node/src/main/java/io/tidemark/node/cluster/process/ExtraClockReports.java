@@ -107,7 +107,6 @@ public final class ExtraClockReports {
 
   /** Returns the earliest deadline of an open transaction, if it has passed. */
   private static long overdue(View view, long majorityMillis) {
-
     long ahead = Math.max(0, majorityMillis - view.cluster().replicatedTimeMillis());
     long served = AgeRecord.servedMillis(view) + ahead;
     long[] deadline = {NOTHING_DUE};

@@ -228,7 +228,6 @@ public final class LeaseService {
       int bits,
       Duration life,
       @Nullable WorkerRange workers) {
-
     NamespaceKey key = new NamespaceKey(context.tenant(), pool);
     PoolRecord stored = state.ungated().findLocal(PoolRecord.TABLE, key).orElse(null);
     WorkerRange range = WorkerRange.orAll(PoolRecord.rangeOf(stored, workers), bits);

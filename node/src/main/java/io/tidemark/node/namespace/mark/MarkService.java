@@ -198,7 +198,6 @@ public final class MarkService {
 
   private Raising raising(RequestContext context, NamespaceName name, Raise raise) {
     commands.requireReady();
-
     if (raise.reason().equals(GapRecord.REDIS_SET_REASON)) {
       requireRoomForGap(context.tenant());
     }
@@ -331,7 +330,6 @@ public final class MarkService {
           "is longer than the max_length of %d characters; check the ID, or raise max_length"
               .formatted(rule.numbering().maxLength()));
     }
-
     Command command =
         new LineCommand.SkipValues(
             name,

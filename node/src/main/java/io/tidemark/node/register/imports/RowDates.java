@@ -23,7 +23,6 @@ final class RowDates {
 
   private final NamespaceRecord namespace;
   private final SequenceRule rule;
-
   private final Map<String, Optional<DocumentDate>> parsed = new HashMap<>();
 
   RowDates(NamespaceRecord namespace) {
@@ -61,7 +60,6 @@ final class RowDates {
       return new DocumentDetails(
           id.series(), format(date, needsHour || given.hour().isPresent()), id.templateVersion());
     }
-
     return asPrinted.withStatedDate(given.toString());
   }
 

@@ -41,7 +41,6 @@ final class RowReader {
   private final SequencePrinting printing;
   private final PeriodCalendar calendar;
   private final long epoch;
-
   private final boolean overwrites;
   private final SequenceIds ids;
   private final RowDates dates;
@@ -69,7 +68,6 @@ final class RowReader {
     this.printing = printing;
     this.calendar = PeriodCalendar.require(namespace.name(), rule);
     this.epoch = view.cluster().epoch();
-
     this.dates = new RowDates(namespace);
     this.ids = new SequenceIds(namespace, printing, this::existingSeries);
     if (rule.hasSeries()) {
@@ -88,7 +86,6 @@ final class RowReader {
           "%s is dated %s, outside the period or date in its ID; such dates are recorded as given"
               .formatted(id.id(), details.statedDate()));
     }
-
     PeriodSpan span =
         id.printed()
             .period()

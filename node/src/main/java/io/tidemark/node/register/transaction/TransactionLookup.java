@@ -92,7 +92,6 @@ final class TransactionLookup {
 
   /** Returns the row to authorize a change by. A row that leads to a refusal is confirmed first. */
   Optional<TransactionRecord> toAuthorize(Caller caller, String id) {
-
     Optional<TransactionRecord> seen = lastSeen(caller.tenant(), id);
     return ScopeCheck.scopeOf(caller).equals(IssueScope.ALL)
         ? seen

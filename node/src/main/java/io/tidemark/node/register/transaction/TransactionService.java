@@ -72,7 +72,6 @@ public final class TransactionService {
   private final DiskGuard disk;
   private final TransactionIds ids;
   private final TransactionLookup lookup;
-
   private final ScopeCheck scopes;
   private final ItemPlaces places;
   private final ItemDates dates;
@@ -99,7 +98,6 @@ public final class TransactionService {
     this.shares = shares;
     this.disk = disk;
     this.lookup = new TransactionLookup(state.ungated());
-
     this.scopes = new ScopeCheck(state.ungated());
     this.ids = new TransactionIds(random);
     this.printing = new TransactionPrinting(printing);

@@ -85,7 +85,6 @@ class PeerIdentityTest {
     assertTrue(applied(N2).reached());
     assertTrue(applied(N2).reached());
     assertEquals("n2", append(N2).join().getServerReply().getReplyId().toStringUtf8());
-
     assertEquals(0, senderMismatches.get() + receiverMismatches.get());
   }
 
@@ -227,7 +226,6 @@ class PeerIdentityTest {
     NettyServerBuilder builder =
         NettyServerBuilder.forAddress(new InetSocketAddress("127.0.0.1", address.port()));
     PeerExchange exchange = new NamedExchange(name, clusterId);
-
     PeerIdentity identity =
         new PeerIdentity(new NodeName(name), receiverMismatches::incrementAndGet);
     identity.setCluster(clusterId);
@@ -272,7 +270,6 @@ class PeerIdentityTest {
 
     @Override
     public CompletableFuture<Probe.Response> probe(Probe.Request request) {
-
       return CompletableFuture.completedFuture(
           new Probe.Response(
               name,

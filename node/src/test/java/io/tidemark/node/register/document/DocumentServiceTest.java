@@ -342,7 +342,6 @@ final class DocumentServiceTest {
     assertEquals(
         Code.PAGE_TOKEN_INVALID,
         refused(() -> service.list(CONTEXT, NAME, Filter.ALL, 1, Optional.of("x"))));
-
     assertEquals(List.of(), node.log.submitted(IdempotentCommand.CancelRef.class));
   }
 
