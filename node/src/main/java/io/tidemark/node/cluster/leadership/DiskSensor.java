@@ -35,7 +35,9 @@ final class DiskSensor {
     applying.poll(
         reachedByMajority(voters, followers, it -> peers.of(it).appliedIndex()),
         raft.appliedIndex());
-    notApplied.poll(raft.appliedIndex(), applying.waitingMillis() > 0);
+    long applied = raft.appliedIndex();
+    notApplied.poll(
+        applied, followers.stream().anyMatch(it -> peers.of(it).appliedIndex() > applied));
   }
 
   /** Returns the highest index that a majority has reached without the leader, or -1. */

@@ -26,7 +26,7 @@ record Observation(
    * @param health what it reports to the others
    * @param writing how long its log waits for entries that a majority has stored without it
    * @param applying the same for entries that such a majority has applied
-   * @param notAppliedMillis how long it has applied nothing at all, although they are ahead
+   * @param notAppliedMillis how long it has applied nothing at all, although a follower is ahead
    * @param notCommittedMillis how long nothing has been committed, although it has stored more
    * @param lateRatio the share of late responses on its best link
    * @param cutOffMillis how long a majority without it has worked, but had broken links to it

@@ -7,11 +7,13 @@ import io.tidemark.node.cluster.peer.MemberHealth;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.function.Predicate;
 
 /**
  * A defect of the leader, with the followers that seem to lack it. A defect of its disk or network
  * counts only if a majority without it does better. So a sole voter keeps leading, as does a leader
- * whose followers' disks are no better.
+ * whose followers' disks are no better. A leader that has stopped applying is the exception: it
+ * serves nobody, but still stores entries, and so completes its successor's majority.
  */
 record Trigger(Reason reason, Defect defect, List<Follower> better) {
 
@@ -67,20 +69,19 @@ record Trigger(Reason reason, Defect defect, List<Follower> better) {
             : leader.applying().waitingMillis();
     boolean hangs = leader.notAppliedMillis() >= timeouts.logHangsMillis();
     boolean acceptsSlow = hangs || behindMillis >= timeouts.farBehindMillis();
-    List<Follower> majority =
-        behindMillis < timeouts.behindMillis()
-            ? List.of()
-            : seen.majority(it -> !it.report().stalled() && (acceptsSlow || appliesQuickly(it)));
+    boolean stalled = leader.notAppliedMillis() >= timeouts.stalledMillis();
+    Predicate<Follower> applies =
+        it -> !it.report().stalled() && (acceptsSlow || appliesQuickly(it));
+    List<Follower> able =
+        stalled
+            ? seen.followers(applies)
+            : behindMillis < timeouts.behindMillis() ? List.of() : seen.majority(applies);
     return new Trigger(
         hangs ? Reason.APPLYING_HANGS : Reason.BEHIND,
-        leader.notAppliedMillis() >= timeouts.stalledMillis()
-            ? Defect.COMMITS_NOTHING
-            : Defect.APPLYING_BEHIND,
-        majority.isEmpty()
-            ? majority
-            : majority.stream()
-                .filter(it -> it.report().appliedIndex() > leader.health().appliedIndex())
-                .toList());
+        stalled ? Defect.COMMITS_NOTHING : Defect.APPLYING_BEHIND,
+        able.stream()
+            .filter(it -> it.report().appliedIndex() > leader.health().appliedIndex())
+            .toList());
   }
 
   /** If its log hangs too, no entry is overdue, and no follower gets ahead either. */

@@ -10,6 +10,7 @@ import io.tidemark.core.archive.ArchiveMode;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /**
  * What must hold once the conditions no longer change. It judges by the true conditions, which the
@@ -18,7 +19,8 @@ import java.util.Optional;
  * <ol>
  *   <li>Leadership settles, even without the pauses. A defect that follows leadership and a drain
  *       beside voters of version 1.2 may keep it moving.
- *   <li>Clients are served if a sound majority includes a voter that can write the archive.
+ *   <li>Clients are served if a majority <em>works</em>, however slowly, and includes a voter that
+ *       can lead and one that is not drained. A sound majority serves them promptly.
  *   <li>If there is a sound majority, none of its voters would be a better leader.
  *   <li>Conditions that all members share move nothing.
  * </ol>
@@ -33,6 +35,9 @@ final class Invariants {
 
   private static final int ELECTIONS_MAX = 4;
   private static final long OUTAGE_MILLIS_MAX = 6_000;
+
+  /** Allows for the slowest disks, and for the elections of a leadership that keeps moving. */
+  private static final long IMPAIRED_OUTAGE_MILLIS_MAX = 20_000;
 
   private final SimulatedCluster cluster;
   private final Situation situation;
@@ -59,9 +64,33 @@ final class Invariants {
   }
 
   private String check() {
-    if (!settles()) {
-      return mayKeepMoving() ? "" : "leadership does not settle";
+    if (settles()) {
+      return isServed(OUTAGE_MILLIS_MAX, Invariants::isSound) && isServedWhileImpaired()
+          ? checkLeader()
+          : "clients are not served";
     }
+    if (!mayKeepMoving()) {
+      return "leadership does not settle";
+    }
+    return isServedWhileImpaired() ? "" : "clients are not served";
+  }
+
+  private boolean isServedWhileImpaired() {
+    return isServed(IMPAIRED_OUTAGE_MILLIS_MAX, this::works);
+  }
+
+  /** Returns false if these voters could serve clients, and none has been served for too long. */
+  private boolean isServed(long outageMillisMax, Predicate<SimulatedRaft> counts) {
+    List<SimulatedRaft> voters = cluster.rafts.stream().filter(counts).toList();
+    boolean couldServe =
+        voters.size() > situation.voters() / 2
+            && voters.stream()
+                .anyMatch(voter -> !voter.has(Condition.READS_HANG) && !blocksReplies(voter))
+            && voters.stream().anyMatch(voter -> !voter.has(DRAINED));
+    return !couldServe || cluster.outageMillis() <= outageMillisMax;
+  }
+
+  private String checkLeader() {
     boolean followsLeadership =
         situation.has(CRAWLS_AS_LEADER) || situation.has(Condition.OVERLOADED_AS_LEADER);
     boolean isShared =
@@ -72,11 +101,6 @@ final class Invariants {
     List<SimulatedRaft> sound = cluster.rafts.stream().filter(Invariants::isSound).toList();
     if (sound.size() <= situation.voters() / 2) {
       return "";
-    }
-    if (sound.stream().anyMatch(voter -> !blocksReplies(voter))
-        && sound.stream().anyMatch(voter -> !voter.has(DRAINED))
-        && cluster.outageMillis() > OUTAGE_MILLIS_MAX) {
-      return "clients are not served";
     }
     return sound.stream()
         .filter(voter -> Arrays.compare(defects(voter), defects(cluster.leader())) < 0)
@@ -124,6 +148,17 @@ final class Invariants {
 
   private static boolean isSound(SimulatedRaft member) {
     return member.conditions.stream().allMatch(it -> it.kind == Condition.Kind.OTHER);
+  }
+
+  /**
+   * Returns whether it stores entries. Only a voter that reports can prove that entries are lost.
+   */
+  private boolean works(SimulatedRaft member) {
+    if (member.has(Condition.NO_REPORTS) && cluster.leader().has(Condition.LOSES_LARGE_PACKETS)) {
+      return false;
+    }
+    return member.conditions.stream()
+        .noneMatch(it -> it.kind == Condition.Kind.NETWORK || it == Condition.LOG_HANGS);
   }
 
   private boolean blocksReplies(SimulatedRaft member) {

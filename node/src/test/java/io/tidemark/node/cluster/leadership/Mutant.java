@@ -28,6 +28,11 @@ enum Mutant {
       "Observation",
       "? passed : List.of()",
       "? passed : passed"),
+  HUNG_READS_NEED_A_BETTER_MAJORITY(
+      Scenario.HUNG_READS_LEAVE_TO_THE_ONLY_FOLLOWER,
+      "Trigger",
+      "seen.followers(applies)",
+      "seen.majority(applies)"),
   SHARED_SLOW_FSYNC_COUNTS(
       Scenario.SHARED_SLOW_FSYNC_STAYS,
       "Trigger",

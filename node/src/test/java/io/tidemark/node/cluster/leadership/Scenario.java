@@ -74,6 +74,8 @@ enum Scenario {
   HUNG_READS_LEAVE_TO_THE_QUICKER(
       three(fault(READS_HANG, 1).from(10_000), fault(READS_SLOW, 2).from(10_000)),
       firstAsks(17_000, "n3")),
+  HUNG_READS_LEAVE_TO_THE_ONLY_FOLLOWER(
+      three(fault(READS_HANG, 1), fault(DOWN, 2)), at(9_000).and(servesBy(100, 16_000))),
   HUNG_READS_LEAVE_AFTER_A_PAUSE_OF_THE_FOLLOWERS(
       three(fault(LOG_HANGS, 2, 3).until(2_600), fault(READS_HANG, 1).from(3_000)),
       cluster -> cluster.runUntil(9_000).elections.size() == 1),
@@ -147,7 +149,7 @@ enum Scenario {
   /** Each seed has other election timeouts, and other times for the reports. */
   private static final int SEEDS = 6;
 
-  private final List<Situation> situations;
+  final List<Situation> situations;
   private final Predicate<SimulatedCluster> outcome;
 
   Scenario(Situation situation, Predicate<SimulatedCluster> outcome) {
