@@ -39,6 +39,7 @@ import io.tidemark.node.tenant.TenantPurger;
 import java.io.IOException;
 import java.time.InstantSource;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -69,6 +70,7 @@ public final class Serving implements IdIssuing {
   private final EncryptionComponents encryption;
   private final ServingComponents parts;
   private final HeldTimeWatch heldTime;
+  private volatile boolean draining;
 
   Serving(
       NodeConfig config,
@@ -134,11 +136,10 @@ public final class Serving implements IdIssuing {
 
   /**
    * Registers this process, retrying indefinitely, and then starts accepting requests. Never
-   * blocks.
+   * blocks. An exception in any step halts the node, which would otherwise never become ready.
    */
   void start(Consumer<IncarnationNumber> registered) {
-
-    var _ =
+    haltOnFailure(
         parts
             .registration
             .start()
@@ -147,7 +148,7 @@ public final class Serving implements IdIssuing {
                   registered.accept(number);
                   openOnceCaughtUp(number);
                 },
-                scheduler);
+                scheduler));
   }
 
   /**
@@ -155,26 +156,32 @@ public final class Serving implements IdIssuing {
    * namespaces and rules until then, so a load balancer should not route to it.
    */
   private void openOnceCaughtUp(IncarnationNumber number) {
-    var _ =
+    Executor later =
+        CompletableFuture.delayedExecutor(CATCH_UP_RETRY_MILLIS, TimeUnit.MILLISECONDS, scheduler);
+    haltOnFailure(
         member
             .readPoint(CATCH_UP_MILLIS_MAX)
             .handle((point, thrown) -> point instanceof ReplicatedLog.ReadPoint.Reached)
-            .thenAcceptAsync(
-                caughtUp -> {
-                  if (caughtUp) {
-                    var _ =
-                        CompletableFuture.allOf(
+            .thenComposeAsync(
+                caughtUp ->
+                    caughtUp
+                        ? CompletableFuture.allOf(
                                 parts.minimumLevel.start(), parts.accessBootstrap.start())
-                            .thenRunAsync(() -> open(number), scheduler);
-                  } else {
-                    var _ =
-                        scheduler.schedule(
-                            () -> openOnceCaughtUp(number),
-                            CATCH_UP_RETRY_MILLIS,
-                            TimeUnit.MILLISECONDS);
-                  }
-                },
-                scheduler);
+                            .thenRunAsync(() -> open(number), scheduler)
+                        : CompletableFuture.runAsync(() -> openOnceCaughtUp(number), later),
+                scheduler));
+  }
+
+  /** A shutdown closes what the steps use, so their failures mean nothing then. */
+  private void haltOnFailure(CompletableFuture<Void> step) {
+    var _ =
+        step.whenComplete(
+            (_, thrown) -> {
+              if (thrown != null && !draining && !scheduler.isShutdown()) {
+                faults.halt(
+                    new Fault(Fault.Cause.UNEXPECTED, "the node could not start serving", thrown));
+              }
+            });
   }
 
   /** Returns why this node can't issue IDs, or an empty string if it can. */
@@ -223,6 +230,7 @@ public final class Serving implements IdIssuing {
    * @return whether the requests finished in time
    */
   boolean drain(long millisMax) throws InterruptedException {
+    draining = true;
     if (parts.backupThread != null) {
       parts.backupThread.shutdownNow();
     }

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 
+import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.tidemark.core.command.Command;
 import io.tidemark.core.command.Entry;
@@ -99,25 +100,39 @@ public final class InMemoryNode implements NodeServices, AutoCloseable {
         FakeLog.newState(),
         0,
         featureLevel,
-        MasterKeySource.of(masterKeys.file(), masterKeys.command()));
+        MasterKeySource.of(masterKeys.file(), masterKeys.command()),
+        new SimpleMeterRegistry());
+  }
+
+  InMemoryNode(MeterRegistry registry) {
+    this(
+        FakeLog.newState(),
+        0,
+        FeatureLevel.LATEST,
+        MasterKeySource.of(MasterKeyConfig.NONE.file(), MasterKeyConfig.NONE.command()),
+        registry);
   }
 
   private InMemoryNode(
-      Store state, long millisSinceStart, int featureLevel, MasterKeySource masterKeys) {
+      Store state,
+      long millisSinceStart,
+      int featureLevel,
+      MasterKeySource masterKeys,
+      MeterRegistry registry) {
     this.masterKeys = masterKeys;
     advancedMillis.set(millisSinceStart);
     member = new InMemoryMember(state, this::nanos);
     member.archive = new FakeArchiveControl();
     directory = createDirectory();
     try {
-      serving = start(featureLevel);
+      serving = start(featureLevel, registry);
     } catch (RuntimeException | AssertionError e) {
       release();
       throw e;
     }
   }
 
-  private Serving start(int featureLevel) {
+  private Serving start(int featureLevel, MeterRegistry registry) {
     HostPort unused = new HostPort("127.0.0.1", 1);
     NodeConfig config =
         NodeConfigs.of(
@@ -140,14 +155,17 @@ public final class InMemoryNode implements NodeServices, AutoCloseable {
             masterKeys,
             () -> new DataKeyStatus(null, Set.of(), true, "", 0),
             () -> DataKeyStatus.Need.NOTHING);
-    Environment environment =
-        new Environment(new SimpleMeterRegistry(), faults::add, this::now, this::nanos);
+    Environment environment = new Environment(registry, faults::add, this::now, this::nanos);
     Serving started = new Serving(config, member, encryption, applied, environment, scheduler);
     started.start(number -> incarnation = number);
     Awaitility.await()
         .pollInSameThread()
         .pollInterval(Duration.ofMillis(1))
-        .until(started::notReadyReason, String::isEmpty);
+        .until(started::notReadyReason, reason -> reason.isEmpty() || !faults.isEmpty());
+    Fault fault = faults.peek();
+    if (fault != null) {
+      throw new IllegalStateException("halted: " + fault.detail(), fault.thrown());
+    }
     return started;
   }
 
@@ -195,7 +213,8 @@ public final class InMemoryNode implements NodeServices, AutoCloseable {
         state,
         advancedMillis.get() + Duration.ofHours(1).toMillis(),
         FeatureLevel.LATEST,
-        masterKeys);
+        masterKeys,
+        new SimpleMeterRegistry());
   }
 
   /** Loses the leader for so long that requests which need a quorum fail at once. */

@@ -16,6 +16,7 @@ import io.tidemark.node.service.request.RequestContext;
 import java.nio.file.Path;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -69,7 +70,9 @@ public final class AccessBootstrap {
 
   /** Returns whether this node has the initial access state, or needs none. */
   public boolean isDone() {
-    return (root == null && file == null) || done.isDone() || state.read(this::isInitialized);
+    return (root == null && file == null)
+        || done.state() == Future.State.SUCCESS
+        || state.read(this::isInitialized);
   }
 
   /** Returns what the node waits for until {@link #isDone}. */
@@ -111,12 +114,16 @@ public final class AccessBootstrap {
   }
 
   private void attempt() {
-    if (isDone()) {
-      done.complete(null);
-    } else if (root != null) {
-      install(root);
-    } else {
-      retry(); // A root key can still arrive before the start is refused.
+    try {
+      if (isDone()) {
+        done.complete(null);
+      } else if (root != null) {
+        install(root);
+      } else {
+        retry(); // A root key can still arrive before the start is refused.
+      }
+    } catch (RuntimeException e) {
+      done.completeExceptionally(e);
     }
   }
 
@@ -133,7 +140,14 @@ public final class AccessBootstrap {
     var _ =
         proposer
             .propose(new AccessCommand.BootstrapAccess(key.id(), key.secret()), context)
-            .thenAccept(proposal -> retry());
+            .whenComplete(
+                (_, thrown) -> {
+                  if (thrown == null) {
+                    retry();
+                  } else {
+                    done.completeExceptionally(thrown);
+                  }
+                });
   }
 
   private void retry() {

@@ -10,6 +10,7 @@ import io.tidemark.node.service.request.RequestContext;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Registers this process as the node's current incarnation, retrying indefinitely. The process's
@@ -64,7 +65,13 @@ public final class Registration {
     var _ =
         announcement
             .level()
-            .thenAccept(level -> level.ifPresentOrElse(this::propose, this::awaitLevel));
+            .thenAccept(level -> level.ifPresentOrElse(this::propose, this::awaitLevel))
+            .exceptionally(this::fail);
+  }
+
+  private @Nullable Void fail(Throwable thrown) {
+    registered.completeExceptionally(thrown);
+    return null;
   }
 
   private void awaitLevel() {
@@ -79,7 +86,8 @@ public final class Registration {
             .propose(
                 new IncarnationCommand.RegisterIncarnation(processNonce, offer, level),
                 RequestContext.ofNode())
-            .thenAccept(this::conclude);
+            .thenAccept(this::conclude)
+            .exceptionally(this::fail);
   }
 
   private void conclude(Proposal proposal) {
