@@ -3,7 +3,7 @@ package io.tidemark.tools.ship;
 import io.tidemark.node.support.certificate.TlsFiles;
 import io.tidemark.tools.client.MayBeEmpty;
 import java.io.IOException;
-import java.io.Reader;
+import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.cert.CertificateEncodingException;
@@ -46,7 +46,8 @@ final class KafkaOptions {
   Properties settings() throws IOException {
     Properties settings = new Properties();
     if (config != null) {
-      try (Reader file = Files.newBufferedReader(config)) {
+      // Like Kafka's tools, this reads ISO 8859-1.
+      try (InputStream file = Files.newInputStream(config)) {
         settings.load(file);
       }
     }
