@@ -3,14 +3,14 @@ package io.tidemark.tools.kubernetes;
 import io.tidemark.core.value.NodeName;
 import io.tidemark.node.cluster.tls.CertificateAuthority;
 import io.tidemark.node.cluster.tls.PemText;
-import java.io.ByteArrayInputStream;
+import io.tidemark.node.support.certificate.TlsFiles;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyFactory;
 import java.security.KeyPair;
 import java.security.PublicKey;
-import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
 import java.security.spec.PKCS8EncodedKeySpec;
 import java.time.Duration;
@@ -153,10 +153,8 @@ final class Certificates {
   static X509Certificate certificate(Release.Secret secret, String owner) throws IOException {
     byte[] pem = secret.get(owner + ".crt").getBytes(StandardCharsets.UTF_8);
     try {
-      return (X509Certificate)
-          CertificateFactory.getInstance("X.509")
-              .generateCertificate(new ByteArrayInputStream(pem));
-    } catch (GeneralSecurityException e) {
+      return TlsFiles.certificates(pem, Path.of(owner + ".crt")).getFirst();
+    } catch (IllegalArgumentException e) {
       throw new IOException(
           "%s.crt in Secret %s is not a certificate; restore the Secret"
               .formatted(owner, secret.name()),

@@ -1,16 +1,15 @@
 package io.tidemark.tools.ship;
 
+import io.tidemark.node.cluster.tls.PemText;
 import io.tidemark.node.support.certificate.TlsFiles;
 import io.tidemark.tools.client.MayBeEmpty;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.cert.CertificateEncodingException;
-import java.security.cert.X509Certificate;
-import java.util.Base64;
 import java.util.Locale;
 import java.util.Properties;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
@@ -57,7 +56,7 @@ final class KafkaOptions {
     return settings;
   }
 
-  private static void trust(Path file, Properties settings) throws IOException {
+  private static void trust(Path file, Properties settings) {
     settings.putIfAbsent(PROTOCOL, "SSL");
     if (!settings.getProperty(PROTOCOL).strip().toUpperCase(Locale.ROOT).endsWith("SSL")) {
       throw new IllegalArgumentException(
@@ -69,17 +68,9 @@ final class KafkaOptions {
           "both --kafka-ca-certificate and the file of --kafka-config set a trust store; remove"
               + " one of them");
     }
-    StringBuilder pem = new StringBuilder();
-    for (X509Certificate certificate : TlsFiles.certificates(file)) {
-      try {
-        pem.append("-----BEGIN CERTIFICATE-----\n")
-            .append(Base64.getEncoder().encodeToString(certificate.getEncoded()))
-            .append("\n-----END CERTIFICATE-----\n");
-      } catch (CertificateEncodingException e) {
-        throw new IOException("a certificate in %s is malformed".formatted(file), e);
-      }
-    }
     settings.put("ssl.truststore.type", "PEM");
-    settings.put(CERTIFICATES, pem.toString());
+    settings.put(
+        CERTIFICATES,
+        TlsFiles.certificates(file).stream().map(PemText::of).collect(Collectors.joining()));
   }
 }

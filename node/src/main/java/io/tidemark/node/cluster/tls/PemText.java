@@ -1,15 +1,16 @@
 package io.tidemark.node.cluster.tls;
 
-import java.nio.charset.StandardCharsets;
+import java.io.IOException;
+import java.io.StringWriter;
+import java.io.UncheckedIOException;
 import java.security.PrivateKey;
 import java.security.cert.CertificateEncodingException;
 import java.security.cert.X509Certificate;
-import java.util.Base64;
+import org.bouncycastle.util.io.pem.PemObject;
+import org.bouncycastle.util.io.pem.PemWriter;
 
 /** Encodes certificates and keys as PEM (RFC 7468). */
 public final class PemText {
-
-  private static final int LINE_LETTERS = 64;
 
   private PemText() {}
 
@@ -27,9 +28,12 @@ public final class PemText {
   }
 
   private static String text(String type, byte[] content) {
-    String lines =
-        Base64.getMimeEncoder(LINE_LETTERS, "\n".getBytes(StandardCharsets.US_ASCII))
-            .encodeToString(content);
-    return "-----BEGIN %s-----\n%s\n-----END %s-----\n".formatted(type, lines, type);
+    StringWriter text = new StringWriter();
+    try (PemWriter writer = new PemWriter(text)) {
+      writer.writeObject(new PemObject(type, content));
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+    return text.toString();
   }
 }

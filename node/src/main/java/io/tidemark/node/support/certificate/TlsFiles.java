@@ -127,7 +127,11 @@ public record TlsFiles(Path certificate, Path key) {
    * @throws IllegalArgumentException if there is none; the message names the file and a fix
    */
   public static List<X509Certificate> certificates(Path file) {
-    byte[] content = bytes(file);
+    return certificates(bytes(file), file);
+  }
+
+  /** Like {@link #certificates(Path)}, for a file that has been read. */
+  public static List<X509Certificate> certificates(byte[] content, Path file) {
     Set<X509Certificate> certificates = new LinkedHashSet<>();
     try {
       CertificateFactory factory = CertificateFactory.getInstance("X.509");
