@@ -7,6 +7,7 @@ import io.tidemark.http.api.access.ClaimsField;
 import io.tidemark.http.api.access.TokenIssuerRequest;
 import io.tidemark.http.json.ApiJson;
 import io.tidemark.http.json.JsonErrors;
+import io.tidemark.node.support.UnicodeText;
 import io.tidemark.server.command.ExitCode;
 import io.tidemark.tools.client.ApiCall;
 import io.tidemark.tools.client.ClientOptions;
@@ -133,7 +134,10 @@ final class TokenTrustCommand implements Callable<Integer> {
     Path file = keys.file;
     JsonNode jwks;
     try {
-      jwks = file == null ? null : ApiJson.MAPPER.readTree(Files.readString(file));
+      jwks =
+          file == null
+              ? null
+              : ApiJson.MAPPER.readTree(UnicodeText.decode(Files.readAllBytes(file)));
     } catch (JsonProcessingException e) {
       return fail("%s is not valid JSON: %s".formatted(file, JsonErrors.describe(e)));
     } catch (IOException e) {

@@ -1,6 +1,7 @@
 package io.tidemark.tools.compensation;
 
 import io.tidemark.http.api.transaction.DestinationRequest;
+import io.tidemark.node.support.UnicodeText;
 import io.tidemark.tools.client.ApiCall;
 import io.tidemark.tools.client.ClientOptions;
 import io.tidemark.tools.output.Fields;
@@ -50,7 +51,7 @@ final class DestinationPutCommand implements Callable<Integer> {
 
   private String read(Path file) {
     try {
-      return Files.readString(file).strip();
+      return UnicodeText.decode(Files.readAllBytes(file)).strip();
     } catch (IOException e) {
       throw new ParameterException(
           spec.commandLine(), "%s can't be read: %s".formatted(file, e), e);

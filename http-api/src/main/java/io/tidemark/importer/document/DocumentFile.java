@@ -5,6 +5,7 @@ import io.tidemark.importer.table.FileLimits;
 import io.tidemark.importer.table.Table;
 import io.tidemark.importer.table.TableFile;
 import io.tidemark.importer.table.TableRow;
+import io.tidemark.node.support.UnicodeText;
 import java.io.IOException;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
@@ -24,9 +25,6 @@ public final class DocumentFile {
 
   /** A longer row might exceed the size of a request. */
   private static final int ROW_CHARS_MAX = 10_000;
-
-  /** What a decoder substitutes for invalid bytes. */
-  private static final char REPLACEMENT = '\ufffd';
 
   /** A long number that a spreadsheet has rounded, or one of its error values. */
   private static final Pattern DAMAGED =
@@ -304,7 +302,7 @@ public final class DocumentFile {
       return;
     }
     if (isExact
-        ? file.hasInvalidBytes() && text.indexOf(REPLACEMENT) >= 0
+        ? file.hasInvalidBytes() && text.indexOf(UnicodeText.REPLACEMENT) >= 0
         : text.chars().anyMatch(DocumentFile::isUnreadable)) {
       findings.problem(
           row.number(),
@@ -335,6 +333,6 @@ public final class DocumentFile {
   }
 
   private static boolean isUnreadable(int c) {
-    return c == REPLACEMENT || (c < ' ' && !Character.isWhitespace(c));
+    return c == UnicodeText.REPLACEMENT || (c < ' ' && !Character.isWhitespace(c));
   }
 }

@@ -1,5 +1,6 @@
 package io.tidemark.importer.table;
 
+import io.tidemark.node.support.UnicodeText;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -28,7 +29,7 @@ final class TextFile implements TableFile {
     this.content = content;
     this.encoding = encoding;
     String text = new String(content.start(START_BYTES), encoding.charset());
-    this.start = text.startsWith(TextEncoding.BOM) ? text.substring(1) : text;
+    this.start = text.startsWith(UnicodeText.BYTE_ORDER_MARK) ? text.substring(1) : text;
     if (MARKUP.matcher(start).lookingAt()) {
       throw new UnreadableFileException(
           "is HTML or XML; open it in a spreadsheet, and save the sheet as CSV or .xlsx");
@@ -60,7 +61,7 @@ final class TextFile implements TableFile {
         new BufferedReader(new InputStreamReader(content.open(), encoding.charset()));
     try {
       reader.mark(1);
-      if (reader.read() != TextEncoding.BOM.charAt(0)) {
+      if (reader.read() != UnicodeText.BYTE_ORDER_MARK.charAt(0)) {
         reader.reset();
       }
       for (int skipped = 1; skipped < line; skipped++) {

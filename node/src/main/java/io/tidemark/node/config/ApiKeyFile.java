@@ -2,11 +2,11 @@ package io.tidemark.node.config;
 
 import io.tidemark.access.ApiKeyText;
 import io.tidemark.core.access.RootKey;
+import io.tidemark.node.support.UnicodeText;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
-import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -60,18 +60,13 @@ public final class ApiKeyFile {
    *     file and a fix
    */
   public static String read(Path file) {
-    byte[] bytes;
+    String text;
     try (InputStream in = Files.newInputStream(file)) {
-      bytes = in.readNBytes(BYTES_MAX);
+      text = UnicodeText.decode(in.readNBytes(BYTES_MAX));
     } catch (IOException e) {
       throw new IllegalArgumentException("%s can't be read: %s".formatted(file, e), e);
     }
-    List<String> keys =
-        KEY.matcher(new String(bytes, charset(bytes)))
-            .results()
-            .map(MatchResult::group)
-            .distinct()
-            .toList();
+    List<String> keys = KEY.matcher(text).results().map(MatchResult::group).distinct().toList();
     if (keys.size() != 1) {
       throw new IllegalArgumentException(
           "%s holds %s; it must hold one, which begins with %s"
@@ -96,11 +91,5 @@ public final class ApiKeyFile {
                         "the key in %s is mistyped; generate one with 'tidemark access draw'"
                             .formatted(file)));
     return new RootKey(key.id(), key.hash());
-  }
-
-  /** Detects UTF-16 by its byte-order mark. Keys are ASCII, so no other encoding matters. */
-  private static Charset charset(byte[] bytes) {
-    int mark = bytes.length < 2 ? 0 : (bytes[0] & 0xFF) << Byte.SIZE | (bytes[1] & 0xFF);
-    return mark == 0xFEFF || mark == 0xFFFE ? StandardCharsets.UTF_16 : StandardCharsets.ISO_8859_1;
   }
 }

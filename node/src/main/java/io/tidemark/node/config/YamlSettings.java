@@ -6,6 +6,8 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.core.StreamReadFeature;
 import com.fasterxml.jackson.dataformat.yaml.YAMLFactory;
+import io.tidemark.node.support.UnicodeText;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -66,17 +68,22 @@ final class YamlSettings {
             "%s is larger than %d bytes: not a configuration".formatted(file, FILE_BYTES_MAX));
         return Optional.empty();
       }
-      try (JsonParser parser = YAML.createParser(ConfigText.of(Files.readAllBytes(file)))) {
+      byte[] bytes = Files.readAllBytes(file);
+      String text = UnicodeText.decode(bytes);
+      if (!UnicodeText.isValid(new ByteArrayInputStream(bytes), UnicodeText.charset(bytes))) {
+        int invalid = text.indexOf(UnicodeText.REPLACEMENT);
+        errors.add(
+            "%s:%d: there is a character that is not in UTF-8; save the file as UTF-8"
+                .formatted(file, text.substring(0, invalid + 1).lines().count()));
+        return Optional.empty();
+      }
+      try (JsonParser parser = YAML.createParser(text)) {
         reading.document(parser);
       }
       return Optional.of(reading.settings);
     } catch (JsonProcessingException e) {
       int line = e.getLocation() == null ? 1 : e.getLocation().getLineNr();
       errors.add("%s:%d: %s".formatted(file, line, oneLine(e.getOriginalMessage())));
-    } catch (ConfigText.NotUnicodeException e) {
-      errors.add(
-          "%s:%d: there is a character that is not in UTF-8; save the file as UTF-8"
-              .formatted(file, e.line()));
     } catch (NoSuchFileException e) {
       errors.add("%s: there is no such file; check --config or TIDEMARK_CONFIG".formatted(file));
     } catch (IOException e) {

@@ -265,6 +265,7 @@ final class NodeConfigLoaderTest {
             ("\uFEFF" + text).getBytes(StandardCharsets.UTF_8),
             ("\uFEFF" + text).getBytes(StandardCharsets.UTF_16LE),
             ("\uFEFF" + text).getBytes(StandardCharsets.UTF_16BE),
+            ("# M\uFFFDller\n" + text).getBytes(StandardCharsets.UTF_8),
             text.getBytes(StandardCharsets.UTF_16LE),
             text.getBytes(StandardCharsets.UTF_16BE));
     Path file = directory.resolve("node.yaml");

@@ -1,8 +1,8 @@
 package io.tidemark.node.operate.encryption;
 
 import io.tidemark.crypto.MasterKey;
-import java.nio.charset.Charset;
-import java.nio.charset.StandardCharsets;
+import io.tidemark.node.support.UnicodeText;
+import java.io.IOException;
 import java.util.Base64;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;
@@ -17,8 +17,7 @@ final class MasterKeyList {
   private static final Pattern HEX = Pattern.compile("\\p{XDigit}{64}");
   private static final Pattern BASE64 = Pattern.compile("[A-Za-z0-9+/]{43}=");
 
-  /** Includes the byte-order mark, which ends up inside a file when files are concatenated. */
-  private static final Pattern BLANK = Pattern.compile("[\\h\\x{FEFF}]");
+  private static final Pattern BLANK = Pattern.compile("\\h");
 
   private MasterKeyList() {}
 
@@ -37,7 +36,7 @@ final class MasterKeyList {
     }
     Map<String, MasterKey> keys = new LinkedHashMap<>();
     int number = 0;
-    for (String line : new String(bytes, charset(bytes)).lines().toList()) {
+    for (String line : decode(bytes, origin).lines().toList()) {
       number++;
       int comment = line.indexOf('#');
       String text = BLANK.matcher(comment < 0 ? line : line.substring(0, comment)).replaceAll("");
@@ -65,17 +64,11 @@ final class MasterKeyList {
             .formatted(number, origin, text.length()));
   }
 
-  /** Detects UTF-16 by its byte-order mark, or by the zero byte of a first ASCII character. */
-  private static Charset charset(byte[] bytes) {
-    if (bytes.length < 2) {
-      return StandardCharsets.UTF_8;
+  private static String decode(byte[] bytes, String origin) {
+    try {
+      return UnicodeText.decode(bytes);
+    } catch (IOException _) {
+      throw new MasterKeySourceException("%s is not text; save it as UTF-8".formatted(origin));
     }
-    if (bytes[0] == 0 || (bytes[0] == (byte) 0xFE && bytes[1] == (byte) 0xFF)) {
-      return StandardCharsets.UTF_16BE;
-    }
-    if (bytes[1] == 0 || (bytes[0] == (byte) 0xFF && bytes[1] == (byte) 0xFE)) {
-      return StandardCharsets.UTF_16LE;
-    }
-    return StandardCharsets.UTF_8;
   }
 }

@@ -1,10 +1,10 @@
 package io.tidemark.node.support.certificate;
 
+import io.tidemark.node.support.UnicodeText;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.StringReader;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -216,11 +216,8 @@ public record TlsFiles(Path certificate, Path key) {
   }
 
   private static List<PemObject> pemBlocks(byte[] content) throws IOException {
-    // Editors add byte order marks, and 'cat' joins files that lack a final newline.
-    String text =
-        new String(content, StandardCharsets.UTF_8)
-            .replace("\uFEFF", "")
-            .replace("----------BEGIN ", "-----\n-----BEGIN ");
+    // 'cat' joins files that lack a final newline.
+    String text = UnicodeText.decode(content).replace("----------BEGIN ", "-----\n-----BEGIN ");
     List<PemObject> blocks = new ArrayList<>();
     try (PemReader reader = new PemReader(new StringReader(text))) {
       for (PemObject block = reader.readPemObject();
