@@ -1,6 +1,10 @@
 package io.tidemark.node.config;
 
+import io.netty.handler.ipfilter.IpFilterRuleType;
+import io.netty.handler.ipfilter.IpSubnetFilterRule;
+import java.math.BigInteger;
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.util.Optional;
 
 /** A CIDR block, such as {@code 10.1.0.0/16} or {@code 2001:db8::/32}, or a single address. */
@@ -27,38 +31,17 @@ public record Network(InetAddress address, int bits) {
     if (!length.matches("0|[1-9][0-9]{0,2}") || Integer.parseInt(length) > most) {
       return Optional.empty();
     }
-    Network network = new Network(address, Integer.parseInt(length));
-    return network.hasNoHostBits() ? Optional.of(network) : Optional.empty();
+    int bits = Integer.parseInt(length);
+    // Input such as 10.1.2.3/16 could mean the host or the network.
+    int lowestSetBit = new BigInteger(1, address.getAddress()).getLowestSetBit();
+    boolean hasHostBits = lowestSetBit >= 0 && lowestSetBit < most - bits;
+    return hasHostBits ? Optional.empty() : Optional.of(new Network(address, bits));
   }
 
   /** Returns whether the address is in this network. */
   public boolean contains(InetAddress other) {
-    byte[] own = address.getAddress();
-    byte[] theirs = other.getAddress();
-    if (own.length != theirs.length) {
-      return false;
-    }
-    for (int bit = 0; bit < bits; bit++) {
-      if (at(own, bit) != at(theirs, bit)) {
-        return false;
-      }
-    }
-    return true;
-  }
-
-  /** Rejects input such as {@code 10.1.2.3/16}, which could mean the host or the network. */
-  private boolean hasNoHostBits() {
-    byte[] own = address.getAddress();
-    for (int bit = bits; bit < own.length * Byte.SIZE; bit++) {
-      if (at(own, bit) != 0) {
-        return false;
-      }
-    }
-    return true;
-  }
-
-  private static int at(byte[] bytes, int bit) {
-    return bytes[bit / Byte.SIZE] >> (Byte.SIZE - 1 - bit % Byte.SIZE) & 1;
+    return new IpSubnetFilterRule(address, bits, IpFilterRuleType.ACCEPT)
+        .matches(new InetSocketAddress(other, 0));
   }
 
   @Override

@@ -28,6 +28,15 @@ final class NetworkTest {
     "192.0.2.128/25, 192.0.2.200, true",
     "2001:db8::/33, 2001:db8:7fff::1, true",
     "2001:db8::/33, 2001:db8:8000::1, false",
+    "2001:db8::/32, ffff:ffff::1, false",
+    "fd00::/8, fd12::1, true",
+    "fd00::/8, ff12::1, false",
+    "8000::/1, 7fff::1, false",
+    "::/0, fd12::1, true",
+    "::/0, 10.1.2.3, false",
+    "::1, ::1, true",
+    "::1, ffff:ffff:ffff:ffff:ffff:ffff:ffff:ffff, false",
+    "10.0.0.0/8, 255.255.255.255, false",
     "10.1.0.0/16, ::ffff:10.1.2.3, true",
   })
   void aNetworkContainsTheAddressesWithItsPrefix(String text, String address, boolean contained) {
