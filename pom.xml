@@ -96,6 +96,8 @@
     <aws-sdk-sso.version>2.59.7</aws-sdk-sso.version>
     <!-- The version that the SDK is built with. The platform would downgrade it. -->
     <httpclient.version>5.6.4</httpclient.version>
+    <!-- The version that HttpClient is built with. -->
+    <httpcore.version>5.4.3</httpcore.version>
     <jakarta-validation.version>3.1.1</jakarta-validation.version>
     <jspecify.version>1.0.0</jspecify.version>
     <!-- Served to browsers. integration-tests/console/package.json has the first two in the same versions. -->
@@ -296,6 +298,11 @@
         <groupId>org.apache.httpcomponents.client5</groupId>
         <artifactId>httpclient5</artifactId>
         <version>${httpclient.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.apache.httpcomponents.core5</groupId>
+        <artifactId>httpcore5</artifactId>
+        <version>${httpcore.version}</version>
       </dependency>
       <dependency>
         <groupId>org.postgresql</groupId>

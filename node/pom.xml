@@ -51,6 +51,11 @@
       <groupId>io.netty</groupId>
       <artifactId>netty-handler</artifactId>
     </dependency>
+    <!-- The requests of compensations. -->
+    <dependency>
+      <groupId>org.apache.httpcomponents.core5</groupId>
+      <artifactId>httpcore5</artifactId>
+    </dependency>
     <!-- Tokens. -->
     <dependency>
       <groupId>com.nimbusds</groupId>

@@ -34,7 +34,7 @@
       <includes>
         <include>software.amazon.awssdk:*</include>
         <include>org.apache.httpcomponents.client5:*</include>
-        <include>org.apache.httpcomponents.core5:*</include>
+        <include>org.apache.httpcomponents.core5:httpcore5-h2</include>
       </includes>
     </dependencySet>
   </dependencySets>

@@ -1,6 +1,7 @@
 package io.tidemark.node.register.compensation;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -18,6 +19,8 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Proxy;
 import java.net.ProxySelector;
+import java.net.ServerSocket;
+import java.net.Socket;
 import java.net.SocketAddress;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
@@ -35,6 +38,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Calls local servers that the test starts. */
 @Isolated("Changes the default proxy selector")
@@ -203,6 +208,79 @@ final class HttpPostTest {
       assertTrue(detail.length() <= CompensationRecord.DETAIL_LENGTH_MAX, detail);
       HttpPost trusting = post(new OutboundTrust(authority.file()).context().getSocketFactory());
       assertEquals(200, trusting.send(to, Map.of(), "{}").status());
+    }
+  }
+
+  @Test
+  void informationalResponsesAreSkipped() throws Exception {
+    assertEquals(
+        new HttpPost.Response(202),
+        respondedWith("HTTP/1.1 103 Early Hints\r\nLink: </a>\r\n\r\nHTTP/1.0 202\r\n\r\n"));
+  }
+
+  @Test
+  void aResponseThatIsNotHttpOrTooLargeFailsWithoutBeingQuoted() {
+    String ok = "HTTP/1.1 200 OK\r\n";
+    for (String response :
+        List.of(
+            "",
+            "SSH-2.0-secret\r\n",
+            "HTTP/1.1 0 secret\r\n\r\n",
+            "HTTP/1.1 999 secret\r\n\r\n",
+            ok + "A: " + "secret".repeat(2_000) + "\r\n\r\n",
+            ok + "A: secret\r\n".repeat(1_001) + "\r\n")) {
+      String detail = assertThrows(IOException.class, () -> respondedWith(response)).getMessage();
+      assertFalse(detail.contains("secret"), detail);
+    }
+  }
+
+  @Test
+  void aSilentReceiverIsCutOffAtTheDeadline() throws Exception {
+    HttpPost post =
+        post(
+            (SSLSocketFactory) SSLSocketFactory.getDefault(),
+            host -> {
+              ticker.advanceMillis(HttpPost.TIME_MAX.toMillis() - 500);
+              return new InetAddress[] {InetAddress.getLoopbackAddress()};
+            });
+    try (ServerSocket server = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+      CallAddress to = new CallAddress(false, "localhost", server.getLocalPort(), "/");
+      assertThrows(IOException.class, () -> post.send(to, Map.of(), "{}"));
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "https://Shop_1.example/a%20b?c=d, /a%20b?c=d, shop_1.example",
+    "http://shop.example:443, /, shop.example:443",
+    "http://[2001:db8::1]:81/a, /a, [2001:db8::1]:81"
+  })
+  void theRequestNamesThePathAndHostAsWritten(String url, String path, String host)
+      throws Exception {
+    InetAddress loopback = InetAddress.getLoopbackAddress();
+    try (ServerSocket server = new ServerSocket(0, 1, loopback);
+        Socket caller = new Socket(loopback, server.getLocalPort());
+        Socket receiver = server.accept()) {
+      receiver.getOutputStream().write("HTTP/1.1 204\r\n\r\n".getBytes(StandardCharsets.UTF_8));
+      PostMessages.exchange(caller, CallAddress.parse(url).orElseThrow(), Map.of(), "ü");
+      caller.shutdownOutput();
+
+      assertEquals(
+          "POST %s HTTP/1.1\r\nHost: %s\r\nConnection: close\r\nContent-Length: 2\r\n\r\nü"
+              .formatted(path, host),
+          new String(receiver.getInputStream().readAllBytes(), StandardCharsets.UTF_8));
+    }
+  }
+
+  private static HttpPost.Response respondedWith(String response) throws IOException {
+    InetAddress loopback = InetAddress.getLoopbackAddress();
+    try (ServerSocket server = new ServerSocket(0, 1, loopback);
+        Socket caller = new Socket(loopback, server.getLocalPort());
+        Socket receiver = server.accept()) {
+      receiver.getOutputStream().write(response.getBytes(StandardCharsets.UTF_8));
+      receiver.shutdownOutput();
+      return PostMessages.exchange(
+          caller, new CallAddress(false, "localhost", 80, "/"), Map.of(), "");
     }
   }
 
