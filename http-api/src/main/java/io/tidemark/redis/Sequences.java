@@ -93,13 +93,15 @@ final class Sequences {
         || !node.admission().isInForce(Permission.ISSUE)) {
       return issueOnThread(context, login, key, count);
     }
+    Claim claim = Claim.blocking(context.caller());
+    RunningRequest running = executor.begin(claim, login.requester());
     BlockingRunner blocking =
         task ->
             executor
                 .<Result<IssuedIds>>run(
-                    Claim.blocking(context.caller()),
-                    login.requester(),
-                    costly ? () -> RunningRequest.inTurn(context.tenant(), task) : task,
+                    claim,
+                    running,
+                    costly ? () -> running.issueInTurn(context.tenant(), task) : task,
                     Result::failure)
                 .toCompletableFuture();
     return node.issue(request(context, name, count), blocking)

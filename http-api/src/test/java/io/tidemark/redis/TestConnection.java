@@ -1,7 +1,7 @@
 package io.tidemark.redis;
 
 import static org.junit.jupiter.api.Assertions.assertLinesMatch;
-import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assertions.assertNotNull;
 
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.netty.buffer.ByteBuf;
@@ -9,12 +9,8 @@ import io.netty.buffer.Unpooled;
 import io.netty.channel.embedded.EmbeddedChannel;
 import io.tidemark.http.ObservedNode;
 import io.tidemark.http.capacity.WaitingRequests;
-import io.tidemark.http.capacity.WaitingRequests.Claim;
 import io.tidemark.http.edge.BlockingExecutor;
 import io.tidemark.http.edge.RequestIds;
-import io.tidemark.node.service.request.Caller;
-import io.tidemark.node.service.request.Requester;
-import io.tidemark.node.service.request.RunningRequest;
 import java.net.InetAddress;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -22,7 +18,6 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
 import java.util.function.LongSupplier;
 import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
@@ -33,7 +28,6 @@ final class TestConnection implements AutoCloseable {
 
   private static final int TURNS = Math.max(1, Runtime.getRuntime().availableProcessors() - 1);
 
-  private final CompletableFuture<Boolean> closed = new CompletableFuture<>();
   private final BlockingExecutor executor;
   private final EmbeddedChannel channel;
 
@@ -60,21 +54,10 @@ final class TestConnection implements AutoCloseable {
                 new ConnectionCommands(node, executor, journal)));
   }
 
-  /** Gives every turn of the port to requests that keep it until the connection is closed. */
+  /** Takes every turn, for good. */
   void occupyTurns() {
     for (int i = 0; i < TURNS; i++) {
-      CompletableFuture<Boolean> taken = new CompletableFuture<>();
-      var _ =
-          executor.run(
-              Claim.blocking(Caller.unknown(false, "", "")),
-              new Requester(Requester.Work.READ, () -> false),
-              () -> {
-                RunningRequest.takeTurns("other");
-                taken.complete(true);
-                return closed.join();
-              },
-              _ -> taken.complete(false));
-      assertTrue(taken.join());
+      assertNotNull(executor.turns.take("other", false));
     }
   }
 
@@ -132,7 +115,6 @@ final class TestConnection implements AutoCloseable {
 
   @Override
   public void close() {
-    closed.complete(true);
     channel.finishAndReleaseAll();
     executor.interrupt();
   }

@@ -17,9 +17,8 @@ public @interface Cost {
     /** The work doesn't grow with the caller's parameters, or with what a tenant has stored. */
     SMALL,
     /**
-     * It does, as in a list, so the route runs in its tenant's turns. It may wait only inside
-     * {@code RunningRequest.waitFor}, as {@code ClusterState} does, and make changes only through
-     * {@code ClientCommands}.
+     * It does, as in a list, so the route runs in its tenant's turns. It should read through {@code
+     * ClusterState.during}, and may make changes only through {@code ClientCommands}.
      */
     LARGE,
     /** It does, but the work has its own bounded queue, as uploads and transactions have. */

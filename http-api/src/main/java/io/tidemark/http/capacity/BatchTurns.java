@@ -2,7 +2,7 @@ package io.tidemark.http.capacity;
 
 import io.tidemark.http.capacity.WaitingRequests.Kind;
 import io.tidemark.node.service.request.Caller;
-import io.tidemark.node.service.request.RunningRequest.Drop;
+import io.tidemark.node.service.request.RunningRequest;
 import io.tidemark.node.service.request.TenantRotation;
 import io.tidemark.node.service.request.Turns;
 import java.time.Duration;
@@ -47,7 +47,7 @@ public final class BatchTurns {
     /** Drops the batch if it still waits, because its client has left. */
     public void abandon() {
       if (queue.remove(Holder.of(caller), this)) {
-        waiting.shed(caller, Kind.BATCH, Drop.ABANDONED);
+        waiting.shed(caller, Kind.BATCH, RunningRequest.ABANDONED);
       }
     }
   }
@@ -103,7 +103,7 @@ public final class BatchTurns {
       if (next != null) {
         boolean inTime = nanos.getAsLong() - next.queuedNanos < Turns.WAIT_MAX.toNanos();
         if (!inTime) {
-          waiting.shed(next.caller, Kind.BATCH, Drop.LATE);
+          waiting.shed(next.caller, Kind.BATCH, RunningRequest.LATE);
         }
         next.batch.resume(inTime);
       }

@@ -1,7 +1,8 @@
 package io.tidemark.http.capacity;
 
 import io.tidemark.node.service.request.Caller;
-import io.tidemark.node.service.request.RunningRequest.Drop;
+import io.tidemark.node.service.request.Problem;
+import io.tidemark.node.service.request.RunningRequest;
 import java.time.Duration;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
@@ -25,14 +26,15 @@ final class OverloadLog {
     this.periodStartNanos = nanos.getAsLong();
   }
 
-  synchronized void shed(Caller caller, Drop why) {
+  synchronized void shed(Caller caller, Problem why) {
     long now = nanos.getAsLong();
     if (now - periodStartNanos >= PERIOD.toNanos()) {
       periodStartNanos = now;
       abandoned = 0;
       warned = false;
     }
-    if (warned || (why == Drop.ABANDONED && ++abandoned < ABANDONED_MIN)) {
+    boolean left = why.equals(RunningRequest.ABANDONED);
+    if (warned || (left && ++abandoned < ABANDONED_MIN)) {
       return;
     }
     warned = true;
@@ -40,9 +42,9 @@ final class OverloadLog {
     warn.accept(
         "this node is overloaded, and %s, such as one from %s of tenant %s; tidemark_client_refusals_total counts them. Send fewer lists or large batches at once, and pause between retries"
             .formatted(
-                why == Drop.LATE
-                    ? "refuses requests that it can't serve in time"
-                    : "drops waiting requests whose clients have left",
+                left
+                    ? "drops waiting requests whose clients have left"
+                    : "refuses requests that it can't serve in time",
                 caller.isAnonymous() ? "an anonymous caller" : caller.principal().text(),
                 caller.tenant()));
   }

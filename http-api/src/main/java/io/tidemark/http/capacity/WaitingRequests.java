@@ -7,7 +7,7 @@ import io.micrometer.core.instrument.Tags;
 import io.netty.util.concurrent.EventExecutor;
 import io.tidemark.node.service.request.Caller;
 import io.tidemark.node.service.request.Problem;
-import io.tidemark.node.service.request.RunningRequest.Drop;
+import io.tidemark.node.service.request.RunningRequest;
 import io.tidemark.node.service.request.Shares;
 import java.util.EnumMap;
 import java.util.Locale;
@@ -129,7 +129,7 @@ public final class WaitingRequests {
     int bytes = claim.bodyBytes();
     Holder holder = Holder.of(claim.caller());
     if (!budget.tryAcquire(holder, bytes)) {
-      shed(claim.caller(), claim.kind(), Drop.LATE);
+      shed(claim.caller(), claim.kind(), RunningRequest.LATE);
       return null;
     }
     Place place = tryEnterPool(claim);
@@ -150,7 +150,7 @@ public final class WaitingRequests {
       place = pool(Kind.RESERVE).tryEnter(claim.caller().principal());
     }
     if (place == null) {
-      shed(claim.caller(), claim.operates() ? Kind.RESERVE : claim.kind(), Drop.LATE);
+      shed(claim.caller(), claim.operates() ? Kind.RESERVE : claim.kind(), RunningRequest.LATE);
     }
     return place;
   }
@@ -166,9 +166,10 @@ public final class WaitingRequests {
   }
 
   /** Counts and logs a request that the node was too busy to serve. */
-  public void shed(Caller caller, Kind kind, Drop why) {
+  public Problem shed(Caller caller, Kind kind, Problem why) {
     countRefusal(kind);
     overloadLog.shed(caller, why);
+    return why;
   }
 
   /** Counts a request that was refused by another limit on this kind of wait. */

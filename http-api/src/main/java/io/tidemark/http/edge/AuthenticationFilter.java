@@ -16,7 +16,6 @@ import io.tidemark.node.service.request.Caller;
 import io.tidemark.node.service.request.Credential;
 import io.tidemark.node.service.request.Problem;
 import io.tidemark.node.service.request.ProblemException;
-import io.tidemark.node.service.request.RequestContext;
 import jakarta.inject.Singleton;
 import org.jspecify.annotations.Nullable;
 
@@ -77,7 +76,7 @@ final class AuthenticationFilter {
       caller = admission.forConfidential(caller);
     }
     admission.require(caller, permission, namespace);
-    return exchange.withContext(new RequestContext(caller, exchange.id()));
+    return exchange.withContext(exchange.context().by(caller));
   }
 
   /** Returns the request's claim to a thread, from memory. It grants no access. */

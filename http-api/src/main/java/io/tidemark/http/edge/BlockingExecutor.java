@@ -25,7 +25,7 @@ public final class BlockingExecutor {
 
   private final ExecutorService virtualThreads =
       Executors.newThreadPerTaskExecutor(Thread.ofVirtual().name("http-", 0).factory());
-  private final Turns turns = new Turns();
+  public final Turns turns = new Turns();
   private final WaitingRequests waiting;
 
   /** Creates an executor with the given limits. */
@@ -38,6 +38,12 @@ public final class BlockingExecutor {
     return waiting;
   }
 
+  /** Starts a request's deadline. */
+  public RunningRequest begin(Claim claim, Requester requester) {
+    return new RunningRequest(
+        requester, turns, System::nanoTime, why -> waiting.shed(claim.caller(), claim.kind(), why));
+  }
+
   /**
    * Runs a task.
    *
@@ -46,25 +52,30 @@ public final class BlockingExecutor {
    * @return a stage that completes after the task's place is released
    */
   public <T> CompletionStage<T> run(
-      Claim claim, Requester requester, Supplier<T> task, Function<Problem, T> refused) {
+      Claim claim, RunningRequest request, Supplier<T> task, Function<Problem, T> refused) {
     WaitingRequests.Place place = waiting.tryEnter(claim);
     if (place == null) {
       return CompletableFuture.completedFuture(refused.apply(waiting.refusal(claim.kind())));
     }
-    RunningRequest request =
-        new RunningRequest(
-            requester,
-            turns,
-            System::nanoTime,
-            why -> waiting.shed(claim.caller(), claim.kind(), why));
+    Supplier<T> unlessDropped =
+        () -> {
+          Problem dropped = request.refusalAtStart();
+          return dropped == null ? task.get() : refused.apply(dropped);
+        };
     try {
-      return CompletableFuture.supplyAsync(() -> request.run(task, refused), virtualThreads)
+      return CompletableFuture.supplyAsync(unlessDropped, virtualThreads)
           .whenComplete((result, failure) -> place.release());
     } catch (RejectedExecutionException e) {
       place.release();
       return CompletableFuture.completedFuture(
           refused.apply(Problem.unavailable(Problem.Code.DRAINING, "this node is stopping")));
     }
+  }
+
+  /** Runs a task that needs no {@link RunningRequest} of its own. */
+  public <T> CompletionStage<T> run(
+      Claim claim, Requester requester, Supplier<T> task, Function<Problem, T> refused) {
+    return run(claim, begin(claim, requester), task, refused);
   }
 
   /** Interrupts the running tasks and rejects new ones. */

@@ -107,10 +107,12 @@ final class RequestRunner {
             ? admitted -> read(admitted, paced, connection, claim)
             : paced;
     Work work = method == HttpMethod.GET || method == HttpMethod.HEAD ? Work.READ : Work.CHANGE;
+    RunningRequest running =
+        executor.begin(claim, new Requester(work, () -> channel != null && !channel.isActive()));
     return executor.run(
         claim,
-        new Requester(work, () -> channel != null && !channel.isActive()),
-        () -> respond(exchange, bounded),
+        running,
+        () -> respond(exchange.withContext(exchange.context().in(running)), bounded),
         problem -> responses.complete(exchange, responses.problem(exchange, problem)));
   }
 
@@ -125,8 +127,8 @@ final class RequestRunner {
   private static Handler inTurns(Handler handler, Claim claim) {
     return admitted -> {
       Caller caller = admitted.context().caller();
-      RunningRequest.takeTurns(claim.operates() ? caller.principal() : caller.tenant());
-      return handler.handle(admitted);
+      Object holder = claim.operates() ? caller.principal() : caller.tenant();
+      return admitted.context().running().inTurn(holder, () -> handler.handle(admitted));
     };
   }
 

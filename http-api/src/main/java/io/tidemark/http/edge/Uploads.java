@@ -82,27 +82,27 @@ public final class Uploads {
     try {
       byte[] file = receive(exchange);
       RequestRunner.requireReadable(exchange, file);
-      return runOnThread(file, work, job);
+      return runOnThread(exchange.context().running(), file, work, job);
     } finally {
       leave(tenant);
     }
   }
 
-  <T> T runOnThread(byte[] file, Work work, Job<T> job) {
+  <T> T runOnThread(RunningRequest request, byte[] file, Work work, Job<T> job) {
     long startNanos = ticker.nanos();
-    Runnable requireClient = RunningRequest.clientCheck();
     Runnable guard = ContainerMemory.ofProcess().guard();
     Runnable deadline =
         () -> {
           requireTime(startNanos);
           requireMemory(guard);
-          if (work == Work.READ) {
-            requireClient.run();
-          }
+          request.requireClient();
         };
     Supplier<T> task =
         () -> {
-          requireClient.run();
+          request.requireClient();
+          if (work != Work.READ) {
+            request.beginChange();
+          }
           try {
             return job.process(file, deadline);
           } catch (IOException e) {

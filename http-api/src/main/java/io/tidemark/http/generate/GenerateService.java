@@ -28,6 +28,7 @@ import io.tidemark.node.service.IssuedIds;
 import io.tidemark.node.service.request.Requester;
 import io.tidemark.node.service.request.Requester.Work;
 import io.tidemark.node.service.request.Result;
+import io.tidemark.node.service.request.RunningRequest;
 import io.tidemark.node.support.Ticker;
 import io.tidemark.node.support.failure.Causes;
 import java.nio.charset.StandardCharsets;
@@ -243,25 +244,26 @@ final class GenerateService {
   /** Issues asynchronously, and uses a virtual thread only if the node has to block. */
   private CompletionStage<Result<IssuedIds>> start(
       Channel channel, RequestEnvelope envelope, IssueRequest request) {
+    Claim claim = Claim.blocking(envelope.context().caller());
+    RunningRequest running =
+        executor.begin(claim, new Requester(Work.CHANGE, () -> !channel.isActive()));
     try {
       return issuing.issue(
-          request, task -> runBlocking(channel, envelope, task).toCompletableFuture());
+          request.in(running),
+          task ->
+              executor
+                  .<Result<IssuedIds>>run(
+                      claim, running, () -> logged(envelope, task), Result::failure)
+                  .toCompletableFuture());
     } catch (RuntimeException e) {
       return CompletableFuture.failedStage(e);
     }
   }
 
-  private CompletionStage<Result<IssuedIds>> runBlocking(
-      Channel channel, RequestEnvelope envelope, Supplier<Result<IssuedIds>> task) {
-    return executor.run(
-        Claim.blocking(envelope.context().caller()),
-        new Requester(Work.CHANGE, () -> !channel.isActive()),
-        () -> {
-          try (var _ = envelope.logScope()) {
-            return task.get();
-          }
-        },
-        Result::failure);
+  private static <T> T logged(RequestEnvelope envelope, Supplier<T> task) {
+    try (var _ = envelope.logScope()) {
+      return task.get();
+    }
   }
 
   private HttpReply reply(

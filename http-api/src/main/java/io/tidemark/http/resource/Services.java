@@ -27,9 +27,7 @@ public final class Services {
     RequestContext context = exchange.context();
     return tenant.isEmpty()
         ? context
-        : new RequestContext(
-            node.admission().switchTenant(context.caller(), tenant.get()).orThrow(),
-            context.requestId());
+        : context.by(node.admission().switchTenant(context.caller(), tenant.get()).orThrow());
   }
 
   /** Rejects the request unless the caller has the permission on the namespace. */

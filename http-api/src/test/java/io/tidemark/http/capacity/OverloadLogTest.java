@@ -5,8 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertLinesMatch;
 
 import io.tidemark.core.value.TenantId;
 import io.tidemark.node.service.request.Caller;
+import io.tidemark.node.service.request.Problem;
 import io.tidemark.node.service.request.RequestContext;
-import io.tidemark.node.service.request.RunningRequest.Drop;
+import io.tidemark.node.service.request.RunningRequest;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -18,7 +19,7 @@ final class OverloadLogTest {
   private long nanos;
   private final OverloadLog log = new OverloadLog(() -> nanos, lines::add);
 
-  private void shed(int requests, Drop why) {
+  private void shed(int requests, Problem why) {
     for (int i = 0; i < requests; i++) {
       log.shed(ANN, why);
     }
@@ -26,20 +27,20 @@ final class OverloadLogTest {
 
   @Test
   void refusalsAreLoggedOnceAPeriod() {
-    shed(1_000, Drop.LATE);
+    shed(1_000, RunningRequest.LATE);
     assertLinesMatch(List.of("this node is overloaded.* ann of tenant shop.*"), lines);
     nanos += OverloadLog.PERIOD.toNanos();
-    shed(1, Drop.LATE);
+    shed(1, RunningRequest.LATE);
     assertEquals(2, lines.size());
   }
 
   @Test
   void aFewClientsThatLeaveAreNoOverload() {
-    shed(OverloadLog.ABANDONED_MIN - 1, Drop.ABANDONED);
+    shed(OverloadLog.ABANDONED_MIN - 1, RunningRequest.ABANDONED);
     nanos += OverloadLog.PERIOD.toNanos();
-    shed(OverloadLog.ABANDONED_MIN - 1, Drop.ABANDONED);
+    shed(OverloadLog.ABANDONED_MIN - 1, RunningRequest.ABANDONED);
     assertEquals(List.of(), lines);
-    shed(1, Drop.ABANDONED);
+    shed(1, RunningRequest.ABANDONED);
     assertLinesMatch(List.of("this node is overloaded.* whose clients have left.*"), lines);
   }
 }

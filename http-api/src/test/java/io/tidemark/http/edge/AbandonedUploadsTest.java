@@ -2,7 +2,6 @@ package io.tidemark.http.edge;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.tidemark.node.service.request.Problem;
 import io.tidemark.node.service.request.ProblemException;
 import io.tidemark.node.service.request.Requester;
 import io.tidemark.node.service.request.Requester.Work;
@@ -35,15 +34,12 @@ final class AbandonedUploadsTest {
           deadline.run();
           return DONE;
         };
+    var request =
+        new RunningRequest(
+            new Requester(Work.CHANGE, left::get), new Turns(), nanos::get, why -> why);
+    beforeJob.run();
     try {
-      return new RunningRequest(
-              new Requester(Work.CHANGE, left::get), new Turns(), nanos::get, _ -> {})
-          .run(
-              () -> {
-                beforeJob.run();
-                return uploads.runOnThread(new byte[0], work, job);
-              },
-              Problem::detail);
+      return uploads.runOnThread(request, new byte[0], work, job);
     } catch (ProblemException e) {
       return e.problem().detail();
     }

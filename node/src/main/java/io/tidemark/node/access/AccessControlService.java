@@ -131,10 +131,7 @@ public final class AccessControlService {
     }
     ApiKeyText key = generator.generate();
     Caller disk = Caller.ofDisk(self.value());
-    return storeKey(
-        new RequestContext(disk, context.requestId()),
-        key,
-        new AccessCommand.ResetRootKey(key.id(), key.hash()));
+    return storeKey(context.by(disk), key, new AccessCommand.ResetRootKey(key.id(), key.hash()));
   }
 
   /**
@@ -190,7 +187,9 @@ public final class AccessControlService {
 
   /** Returns the tenant's keys, ordered by id. */
   public List<ApiKeyRecord> keys(RequestContext context, @Nullable AccessKeyId after, int limit) {
-    return state.read(view -> KeyOfTenant.list(view, context.tenant(), after, limit));
+    return state
+        .during(context)
+        .read(view -> KeyOfTenant.list(view, context.tenant(), after, limit));
   }
 
   /**

@@ -16,7 +16,6 @@ import io.tidemark.node.service.IssueRequest.Source;
 import io.tidemark.node.service.IssuedIds;
 import io.tidemark.node.service.request.Problem;
 import io.tidemark.node.service.request.Result;
-import io.tidemark.node.service.request.RunningRequest;
 import io.tidemark.node.service.request.Shares;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -132,7 +131,10 @@ public final class IssuingService implements IdIssuing {
     boolean slow = freshIds.isSlow(request);
     // The turn comes first, so that the rule and the period are those of that moment.
     BlockingRunner blocking =
-        slow ? task -> runner.run(() -> RunningRequest.inTurn(request.tenant(), task)) : runner;
+        slow
+            ? task ->
+                runner.run(() -> request.context().running().issueInTurn(request.tenant(), task))
+            : runner;
     if (request.idempotency() != null) {
       return new IdempotentRequest(request, freshIds).start(blocking);
     }

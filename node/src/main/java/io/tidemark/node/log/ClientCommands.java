@@ -18,7 +18,6 @@ import io.tidemark.core.value.LogPosition;
 import io.tidemark.node.service.request.Problem;
 import io.tidemark.node.service.request.ProblemException;
 import io.tidemark.node.service.request.RequestContext;
-import io.tidemark.node.service.request.RunningRequest;
 import io.tidemark.replica.apply.Trial;
 import io.tidemark.store.ScratchTables;
 import java.util.List;
@@ -155,7 +154,7 @@ public final class ClientCommands {
     if (!isFrequent(command)) {
       tryLocally(context, command);
     }
-    RunningRequest.beginChange();
+    context.running().beginChange();
     Proposal proposal =
         leaderTracker.isLost()
             ? new Proposal.Refused(

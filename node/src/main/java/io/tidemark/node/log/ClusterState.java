@@ -5,9 +5,11 @@ import io.tidemark.core.state.View;
 import io.tidemark.core.value.LogPosition;
 import io.tidemark.node.service.request.Problem;
 import io.tidemark.node.service.request.ProblemException;
+import io.tidemark.node.service.request.RequestContext;
 import io.tidemark.node.service.request.RunningRequest;
 import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.IntFunction;
 import java.util.function.Supplier;
@@ -22,7 +24,7 @@ import java.util.function.Supplier;
  * <p>While the archive is in sync mode, a read also waits at the {@link ReadGate}, whether its
  * query returns or refuses. That includes local reads. {@link #ungated} makes an exception.
  *
- * <p>After either wait, the {@link RunningRequest} may be dropped.
+ * <p>Bulk work reads {@link #during} its request.
  */
 public final class ClusterState {
   private static final int APPLY_POLLS_MAX = 10;
@@ -31,28 +33,47 @@ public final class ClusterState {
   private final StateReader applied;
   private final LeaderTracker leaderTracker;
   private final QuorumRead quorumRead;
-  private final Runnable awaitArchived;
+  private final Consumer<RunningRequest> awaitArchived;
+  private final RunningRequest request;
 
   /** Creates an instance without a gate. */
   public ClusterState(StateReader applied, ReplicatedLog log, LeaderTracker leaderTracker) {
-    this(applied, leaderTracker, new QuorumRead(log, leaderTracker), () -> {});
+    this(
+        applied,
+        leaderTracker,
+        new QuorumRead(log, leaderTracker),
+        _ -> {},
+        RequestContext.ofNode().running());
   }
 
   private ClusterState(
       StateReader applied,
       LeaderTracker leaderTracker,
       QuorumRead quorumRead,
-      Runnable awaitArchived) {
+      Consumer<RunningRequest> awaitArchived,
+      RunningRequest request) {
     this.applied = applied;
     this.leaderTracker = leaderTracker;
     this.quorumRead = quorumRead;
     this.awaitArchived = awaitArchived;
+    this.request = request;
   }
 
   /** Returns the same state, whose reads wait at the gate. */
   public ClusterState behind(ReadGate gate, Proposer proposer) {
     return new ClusterState(
-        applied, leaderTracker, quorumRead, () -> gate.await(proposer, leaderTracker));
+        applied,
+        leaderTracker,
+        quorumRead,
+        waiting -> gate.await(proposer, leaderTracker, waiting),
+        request);
+  }
+
+  /**
+   * Returns the same state for a request that gives up its turn while it waits, and may be dropped.
+   */
+  public ClusterState during(RequestContext context) {
+    return new ClusterState(applied, leaderTracker, quorumRead, awaitArchived, context.running());
   }
 
   /**
@@ -60,7 +81,7 @@ public final class ClusterState {
    * #gated}, or if no number from the read can reach the caller, not even in an error.
    */
   public ClusterState ungated() {
-    return new ClusterState(applied, leaderTracker, quorumRead, () -> {});
+    return new ClusterState(applied, leaderTracker, quorumRead, _ -> {}, request);
   }
 
   /** Runs any number of ungated reads, and then waits at the gate once. */
@@ -69,10 +90,10 @@ public final class ClusterState {
     try {
       result = reads.get();
     } catch (ProblemException e) {
-      awaitArchived.run();
+      awaitArchived.accept(request);
       throw e;
     }
-    awaitArchived.run();
+    awaitArchived.accept(request);
     return result;
   }
 
@@ -110,7 +131,7 @@ public final class ClusterState {
   }
 
   private Optional<Problem> confirm() {
-    return RunningRequest.waitFor(
+    return request.waitFor(
         () -> Optional.ofNullable(quorumRead.confirm(leaderTracker.deadlineNanos())));
   }
 

@@ -15,6 +15,9 @@ public record DryRunService(ClusterState state) {
   public <R> R run(RequestContext context, Function<RequestContext, R> change) {
     state.catchUp();
     return state.gated(
-        () -> change.apply(new RequestContext(context.caller(), context.requestId(), true)));
+        () ->
+            change.apply(
+                new RequestContext(
+                    context.caller(), context.requestId(), true, context.running())));
   }
 }

@@ -62,13 +62,13 @@ public final class ReadGate {
   /**
    * Waits until what this node has applied so far may be shown, or fails at the request deadline.
    */
-  void await(Proposer proposer, LeaderTracker leaderTracker) {
+  void await(Proposer proposer, LeaderTracker leaderTracker, RunningRequest request) {
     if (!state.read(this::mayBeShown)) {
-      RunningRequest.waitFor(() -> awaitReply(proposer, leaderTracker));
+      var _ = request.waitFor(() -> awaitReply(proposer, leaderTracker));
     }
   }
 
-  private void awaitReply(Proposer proposer, LeaderTracker leaderTracker) {
+  private boolean awaitReply(Proposer proposer, LeaderTracker leaderTracker) {
     long deadline = leaderTracker.deadlineNanos();
     while (!state.read(this::mayBeShown)) {
       String detail;
@@ -76,7 +76,7 @@ public final class ReadGate {
           proposer.attempt(new IncarnationCommand.ReportClock(), RequestContext.ofNode());
       switch (leaderTracker.await(attempt, deadline)) {
         case Proposal.Decided _ -> {
-          return;
+          return true;
         }
         case Proposal.Refused refused -> detail = refused.detail();
         case Proposal.Unknown unknown -> detail = unknown.detail();
@@ -90,6 +90,7 @@ public final class ReadGate {
       }
       LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(RETRY_MILLIS));
     }
+    return true;
   }
 
   private boolean mayBeShown(View view) {

@@ -3,7 +3,7 @@ package io.tidemark.node.log;
 import io.tidemark.node.service.request.Caller;
 import io.tidemark.node.service.request.Problem;
 import io.tidemark.node.service.request.ProblemException;
-import io.tidemark.node.service.request.RunningRequest;
+import io.tidemark.node.service.request.RequestContext;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -59,16 +59,19 @@ public final class ScanThread implements AutoCloseable {
    * Runs a request's scan and waits for its result. Fails if too many are waiting, or if the scan
    * can't begin in time. A scan that has begun runs to its end, so it must limit its own work.
    */
-  public <T> T run(Caller caller, Supplier<T> scan) {
-    return RunningRequest.waitFor(
-        () -> {
-          admit(caller);
-          try {
-            return runInTurn(scan, waitMax, RunningRequest::requireClient);
-          } finally {
-            leave(caller);
-          }
-        });
+  public <T> T run(RequestContext context, Supplier<T> scan) {
+    Caller caller = context.caller();
+    return context
+        .running()
+        .waitFor(
+            () -> {
+              admit(caller);
+              try {
+                return runInTurn(scan, waitMax, context.running()::requireClient);
+              } finally {
+                leave(caller);
+              }
+            });
   }
 
   /** Like {@link #run}, for the node's own scans, which requests can't crowd out. */

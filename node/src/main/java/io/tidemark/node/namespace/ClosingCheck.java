@@ -18,6 +18,7 @@ import io.tidemark.node.log.ScanThread;
 import io.tidemark.node.service.request.Caller;
 import io.tidemark.node.service.request.Problem;
 import io.tidemark.node.service.request.ProblemException;
+import io.tidemark.node.service.request.RequestContext;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneId;
@@ -50,7 +51,7 @@ record ClosingCheck(ClusterState state, ScanThread scans) {
    *
    * @param wallMillis this node's clock, because replicated time lags in an idle cluster
    */
-  void require(Caller caller, NamespaceName name, NamespaceRule rule, long wallMillis) {
+  void require(RequestContext context, NamespaceName name, NamespaceRule rule, long wallMillis) {
     if (!rule.closing().hasDate()) {
       return;
     }
@@ -58,7 +59,7 @@ record ClosingCheck(ClusterState state, ScanThread scans) {
     NamespaceRecord stored =
         state
             .ungated()
-            .findLocal(NamespaceRecord.TABLE, new NamespaceKey(caller.tenant(), name))
+            .findLocal(NamespaceRecord.TABLE, new NamespaceKey(context.tenant(), name))
             .orElse(null);
     if (!rule.closing().exceeds(ClosedBooks.closingOf(stored))) {
       return;
@@ -72,13 +73,13 @@ record ClosingCheck(ClusterState state, ScanThread scans) {
         stored == null
             ? List.of()
             : scans.run(
-                caller,
+                context,
                 () -> state.ungated().readLocal(view -> stranded(view, stored.key(), rule)));
     if (!stranded.isEmpty()) {
       throw ProblemException.refused(
           Problem.Code.TRANSACTIONS_OPEN,
           "namespace %s has open transactions dated up to %s: %s; commit or void them first"
-              .formatted(name, rule.closing().through(), describe(caller, stranded)));
+              .formatted(name, rule.closing().through(), describe(context.caller(), stranded)));
     }
   }
 

@@ -119,7 +119,7 @@ public final class NamespaceService {
     }
     commands.requireReady();
     NamespaceRule zoned = ClosingCheck.inZone(rule);
-    closings.require(context.caller(), name, zoned, wall.millis());
+    closings.require(context, name, zoned, wall.millis());
     return changes.apply(
         context,
         name,
@@ -259,7 +259,7 @@ public final class NamespaceService {
     if (rule.isPresent() && rule.get().closing().hasDate()) {
       SequenceForecast.requireKnownZone(name, rule.get());
       requireSupported(name, rule.get());
-      closings.require(context.caller(), name, ClosingCheck.inZone(rule.get()), wall.millis());
+      closings.require(context, name, ClosingCheck.inZone(rule.get()), wall.millis());
     }
     TenantId tenant = context.tenant();
     return state.read(
@@ -278,7 +278,7 @@ public final class NamespaceService {
 
   /** Returns a namespace that is not deleted. */
   public Listed get(RequestContext context, NamespaceName name, Consistency consistency) {
-    ensureConsistency(consistency);
+    ensureConsistency(context, consistency);
     return state.readLocal(
         view -> outlook.listed(view, StoredNamespaces.require(view, context.tenant(), name)));
   }
@@ -309,7 +309,7 @@ public final class NamespaceService {
     if (pageToken.isPresent() && !NamespaceName.isValid(pageToken.get())) {
       throw ProblemException.invalidPageToken(pageToken.get());
     }
-    ensureConsistency(consistency);
+    ensureConsistency(context, consistency);
     NamespaceName last = pageToken.map(NamespaceName::new).orElse(null);
     String part = search.toLowerCase(Locale.ROOT); // Names are in lower case.
     int size = Math.clamp(limit, 1, PAGE_MAX);
@@ -318,13 +318,13 @@ public final class NamespaceService {
             state
                 .ungated()
                 .readLocal(view -> page(view, context.caller(), size, last, part, namesMax));
-    return state.gated(
-        () ->
-            read.apply(part.isEmpty() ? Long.MAX_VALUE : QUICK_SEARCH_NAMES_MAX)
-                .orElseGet(
-                    () ->
-                        scans.run(
-                            context.caller(), () -> read.apply(Long.MAX_VALUE).orElseThrow())));
+    return state
+        .during(context)
+        .gated(
+            () ->
+                read.apply(part.isEmpty() ? Long.MAX_VALUE : QUICK_SEARCH_NAMES_MAX)
+                    .orElseGet(
+                        () -> scans.run(context, () -> read.apply(Long.MAX_VALUE).orElseThrow())));
   }
 
   /** Returns a page, or nothing if that takes more than {@code namesMax} names. */
@@ -365,9 +365,9 @@ public final class NamespaceService {
             listed, more ? Optional.of(found.get(limit - 1).name().value()) : Optional.empty()));
   }
 
-  private void ensureConsistency(Consistency consistency) {
+  private void ensureConsistency(RequestContext context, Consistency consistency) {
     if (consistency == Consistency.LINEARIZABLE) {
-      state.catchUp();
+      state.during(context).catchUp();
     }
   }
 

@@ -6,6 +6,7 @@ import io.tidemark.core.value.NamespaceName;
 import io.tidemark.core.value.TenantId;
 import io.tidemark.node.service.request.Caller;
 import io.tidemark.node.service.request.RequestContext;
+import io.tidemark.node.service.request.RunningRequest;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -82,12 +83,17 @@ public record IssueRequest(
 
   /** Returns a copy with the authenticated caller. */
   public IssueRequest by(Caller caller) {
-    return withContext(new RequestContext(caller, context.requestId()));
+    return withContext(context.by(caller));
   }
 
   /** Returns a copy with a request id. */
   public IssueRequest named(String requestId) {
     return withContext(context.named(requestId));
+  }
+
+  /** Returns a copy that may wait. */
+  public IssueRequest in(RunningRequest running) {
+    return withContext(context.in(running));
   }
 
   /** Selects the rule that generates the IDs. */

@@ -48,6 +48,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
@@ -159,14 +160,18 @@ final class IssuingServiceTest {
   void aBatchThatGetsNoTurnIsRefusedAndItsRetrySucceeds() {
     IssueRequest batch = opaqueBatch(SequenceMode.RANGE);
     Turns turns = new Turns(1, Duration.ZERO);
-    BlockingRunner runner =
-        task ->
-            CompletableFuture.completedFuture(
-                new RunningRequest(new Requester(Work.CHANGE, () -> false), turns, () -> 0, _ -> {})
-                    .run(task, Result::failure));
-    Supplier<Result<IssuedIds>> issue = () -> service.issue(batch, runner).join();
+    Requester client = new Requester(Work.CHANGE, () -> false);
+    Supplier<Result<IssuedIds>> issue =
+        () ->
+            service
+                .issue(
+                    batch.in(new RunningRequest(client, turns, () -> 0, why -> why)),
+                    BlockingRunner.CALLING_THREAD)
+                .join();
 
-    Result<IssuedIds> second = runner.run(() -> RunningRequest.inTurn("other", issue)).join();
+    Turns.Turn other = Objects.requireNonNull(turns.take("other", false));
+    Result<IssuedIds> second = issue.get();
+    other.release();
 
     assertEquals(Problem.Code.OVERLOADED, problem(second).code());
     assertEquals(batch.count(), issue.get().orThrow().ids().size());

@@ -12,6 +12,7 @@ import io.tidemark.core.value.FeatureLevel;
 import io.tidemark.node.config.Limit;
 import io.tidemark.node.issue.TestingNode;
 import io.tidemark.node.service.request.Problem;
+import io.tidemark.node.service.request.RequestContext;
 import io.tidemark.node.service.request.Requester;
 import io.tidemark.node.service.request.Requester.Work;
 import io.tidemark.node.service.request.RunningRequest;
@@ -29,10 +30,10 @@ final class ClusterStateTest {
   @Test
   void aReadWhoseClientLeavesDuringTheQuorumRoundRunsNoQuery() {
     Requester requester = new Requester(Work.READ, () -> node.log.readCount() > 0);
-    RunningRequest request = new RunningRequest(requester, new Turns(), () -> 0, _ -> {});
+    RunningRequest request = new RunningRequest(requester, new Turns(), () -> 0, why -> why);
+    ClusterState during = state.during(RequestContext.ofNode().in(request));
 
-    Problem dropped =
-        problemOf(() -> request.run(() -> state.read(_ -> fail("ran")), _ -> fail("too early")));
+    Problem dropped = problemOf(() -> during.read(_ -> fail("ran")));
 
     assertEquals(RunningRequest.ABANDONED, dropped);
   }

@@ -8,7 +8,6 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.tidemark.core.value.TenantId;
-import io.tidemark.node.service.request.Caller;
 import io.tidemark.node.service.request.Problem;
 import io.tidemark.node.service.request.ProblemException;
 import io.tidemark.node.service.request.RequestContext;
@@ -35,12 +34,12 @@ final class ScanThreadTest {
     scans.close();
   }
 
-  private static Caller caller(String tenant, String principal) {
-    return new RequestContext(new TenantId(tenant), principal, "r-1").caller();
+  private static RequestContext caller(String tenant, String principal) {
+    return new RequestContext(new TenantId(tenant), principal, "r-1");
   }
 
   /** Starts a scan that lasts until {@link #finish}, and returns once it runs or waits. */
-  private void start(Caller caller) {
+  private void start(RequestContext caller) {
     CompletableFuture<String> result = new CompletableFuture<>();
     Supplier<String> scan =
         () -> {
@@ -67,15 +66,16 @@ final class ScanThreadTest {
     assertTrue(problem.detail().contains(cause), problem::toString);
   }
 
-  private void assertOverloaded(String cause, Caller caller) {
+  private void assertOverloaded(String cause, RequestContext caller) {
     assertRefused(Problem.Code.OVERLOADED, cause, () -> scans.run(caller, () -> "ran"));
   }
 
   @Test
   void scansShareOnePlatformThreadThatSurvivesTheirExceptions() {
-    Thread first = scans.run(Caller.ANYONE, Thread::currentThread);
+    Thread first = scans.run(RequestContext.ofNode(), Thread::currentThread);
     assertThrows(
-        NumberFormatException.class, () -> scans.run(Caller.ANYONE, () -> Long.parseLong("x")));
+        NumberFormatException.class,
+        () -> scans.run(RequestContext.ofNode(), () -> Long.parseLong("x")));
     assertEquals(first, scans.runOwn(Thread::currentThread));
     assertEquals(false, scans.runOwn(() -> Thread.currentThread().isVirtual()));
   }
@@ -109,8 +109,8 @@ final class ScanThreadTest {
 
   @Test
   void closingLetsTheRunningScanEndAndRefusesTheWaitingOnes() {
-    start(Caller.ANYONE);
-    start(Caller.ANYONE);
+    start(RequestContext.ofNode());
+    start(RequestContext.ofNode());
     scans.close();
     finish.complete("done");
     assertEquals("done", pending.getFirst().join());
@@ -123,6 +123,7 @@ final class ScanThreadTest {
         () -> {
           throw ProblemException.invalidPageToken("x");
         };
-    assertRefused(Problem.Code.PAGE_TOKEN_INVALID, "'x'", () -> scans.run(Caller.ANYONE, scan));
+    assertRefused(
+        Problem.Code.PAGE_TOKEN_INVALID, "'x'", () -> scans.run(RequestContext.ofNode(), scan));
   }
 }

@@ -30,7 +30,7 @@ import io.tidemark.http.problem.HttpProblems;
 import io.tidemark.http.resource.Services;
 import io.tidemark.node.register.document.DocumentService;
 import io.tidemark.node.service.request.Problem.Code;
-import io.tidemark.node.service.request.RunningRequest;
+import io.tidemark.node.service.request.RequestContext;
 import jakarta.validation.constraints.Max;
 import jakarta.validation.constraints.Min;
 import java.util.List;
@@ -133,11 +133,14 @@ final class DocumentsResource {
             documents.list(exchange.context(), namespace, filter, DocumentService.PAGE_MAX, token);
     // The first page is read now, while an error can still be returned as one.
     DocumentService.Page first = pages.apply(Optional.empty());
+    // Each page queues like a new request, so that long exports can't starve their tenant's lists.
+    RequestContext context = exchange.context();
+    Function<Optional<String>, DocumentService.Page> later =
+        token -> context.running().inTurn(context.tenant(), () -> pages.apply(token));
     return responses.stream(
         exchange,
         CsvRequests.CONTENT_TYPE,
-        new DocumentExport(
-            CsvTable.documents(format), first, RunningRequest.continuing(pages), System::nanoTime));
+        new DocumentExport(CsvTable.documents(format), first, later, System::nanoTime));
   }
 
   /**

@@ -23,7 +23,6 @@ import io.tidemark.node.log.TenantShares;
 import io.tidemark.node.service.request.Problem;
 import io.tidemark.node.service.request.ProblemException;
 import io.tidemark.node.service.request.RequestContext;
-import io.tidemark.node.service.request.RunningRequest;
 import io.tidemark.node.support.schedule.PollPause;
 import java.time.Duration;
 import java.time.Instant;
@@ -134,19 +133,20 @@ public final class LeaseService {
           || Thread.currentThread().isInterrupted()) {
         return held;
       }
-      parkWhileHeld(key, token, now + Math.min(end - now, held.get().left().toNanos()));
-      if (RunningRequest.isUnwanted()) {
+      parkWhileHeld(context, key, token, now + Math.min(end - now, held.get().left().toNanos()));
+      if (context.running().isUnwanted()) {
         return held;
       }
     }
   }
 
-  private void parkWhileHeld(NamespaceKey key, long token, long untilNanos) {
+  private void parkWhileHeld(
+      RequestContext context, NamespaceKey key, long token, long untilNanos) {
     do {
       pause.park(key.tenant(), untilNanos - nanos.getAsLong());
     } while (nanos.getAsLong() - untilNanos < 0
         && !Thread.currentThread().isInterrupted()
-        && !RunningRequest.isUnwanted()
+        && !context.running().isUnwanted()
         && state
             .ungated()
             .readLocal(view -> shown(view, key))

@@ -28,13 +28,15 @@ import java.util.function.Function;
 record Holds(ClusterState state, LineEnds ends) {
 
   Hold page(RequestContext context, NamespaceName name, int limit, Optional<String> pageToken) {
-    return state.read(
-        view -> {
-          NamespaceRecord namespace = StoredNamespaces.require(view, context.tenant(), name);
-          return RestoreHistory.isHeld(view, namespace)
-              ? ends.page(view, namespace, limit, pageToken)
-              : new Hold(false, RefHold.of(view).holds(namespace), List.of(), Optional.empty());
-        });
+    return state
+        .during(context)
+        .read(
+            view -> {
+              NamespaceRecord namespace = StoredNamespaces.require(view, context.tenant(), name);
+              return RestoreHistory.isHeld(view, namespace)
+                  ? ends.page(view, namespace, limit, pageToken)
+                  : new Hold(false, RefHold.of(view).holds(namespace), List.of(), Optional.empty());
+            });
   }
 
   /** See {@link MarkService#resume}. */

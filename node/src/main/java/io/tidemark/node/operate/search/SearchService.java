@@ -53,15 +53,17 @@ public final class SearchService {
    * @param namespace the only namespace to look in; empty for all
    */
   public Found find(RequestContext context, String text, Optional<NamespaceName> namespace) {
-    state.catchUp();
-    return state.gated(
-        () ->
-            scans.run(
-                context.caller(),
-                () ->
-                    state
-                        .ungated()
-                        .readLocal(view -> find(view, context.caller(), text, namespace))));
+    state.during(context).catchUp();
+    return state
+        .during(context)
+        .gated(
+            () ->
+                scans.run(
+                    context,
+                    () ->
+                        state
+                            .ungated()
+                            .readLocal(view -> find(view, context.caller(), text, namespace))));
   }
 
   private Found find(View view, Caller caller, String text, Optional<NamespaceName> namespace) {

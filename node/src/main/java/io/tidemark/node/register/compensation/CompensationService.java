@@ -159,8 +159,9 @@ public final class CompensationService {
     if (pageToken.isPresent() && after.isEmpty()) {
       throw ProblemException.invalidPageToken(pageToken.get());
     }
-    return state.read(
-        view -> page(view, context.caller(), phase, transaction, failing, limit, after));
+    return state
+        .during(context)
+        .read(view -> page(view, context.caller(), phase, transaction, failing, limit, after));
   }
 
   private static Page page(

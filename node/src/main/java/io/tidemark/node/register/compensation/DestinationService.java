@@ -87,7 +87,7 @@ public final class DestinationService {
 
   /** Returns all destinations, ordered by name. */
   public List<Destination> all(RequestContext context) {
-    return state.read(view -> all(view, context));
+    return state.during(context).read(view -> all(view, context));
   }
 
   private static List<Destination> all(View view, RequestContext context) {

@@ -203,15 +203,17 @@ public final class DocumentService {
   /** Runs a linearizable query on a namespace. */
   private <T> T read(
       RequestContext context, NamespaceName name, BiFunction<View, NamespaceRecord, T> query) {
-    return state.read(
-        view -> {
-          NamespaceRecord namespace = StoredNamespaces.require(view, context.tenant(), name);
-          SequenceRule rule = namespace.rule().sequence();
-          if (rule != null && PeriodCalendar.of(rule).isEmpty()) {
-            throw new ProblemException(PeriodCalendar.unknownZone(name, rule));
-          }
-          return query.apply(view, namespace);
-        });
+    return state
+        .during(context)
+        .read(
+            view -> {
+              NamespaceRecord namespace = StoredNamespaces.require(view, context.tenant(), name);
+              SequenceRule rule = namespace.rule().sequence();
+              if (rule != null && PeriodCalendar.of(rule).isEmpty()) {
+                throw new ProblemException(PeriodCalendar.unknownZone(name, rule));
+              }
+              return query.apply(view, namespace);
+            });
   }
 
   private Document find(View view, NamespaceRecord namespace, Caller caller, String ref) {

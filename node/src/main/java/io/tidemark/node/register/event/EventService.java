@@ -16,7 +16,6 @@ import io.tidemark.node.service.request.Caller;
 import io.tidemark.node.service.request.Problem;
 import io.tidemark.node.service.request.ProblemException;
 import io.tidemark.node.service.request.RequestContext;
-import io.tidemark.node.service.request.RunningRequest;
 import io.tidemark.node.support.schedule.PollPause;
 import java.time.Duration;
 import java.time.Instant;
@@ -92,7 +91,7 @@ public final class EventService {
     Position position = state.ungated().readLocal(view -> position(view, after));
     if (position.missing().isPresent()) {
       // This node may just be behind the one that served the event.
-      position = state.ungated().read(view -> position(view, after));
+      position = state.during(context).ungated().read(view -> position(view, after));
     }
     long end = nanos.getAsLong() + Math.min(wait.toNanos(), WAIT_MAX.toNanos());
     long next = position.next();
@@ -115,11 +114,11 @@ public final class EventService {
           || budget == 0
           || position.missing().isPresent()
           || nanos.getAsLong() - end >= 0
-          || RunningRequest.isUnwanted()
+          || context.running().isUnwanted()
           || Thread.currentThread().isInterrupted()) {
         return page(position.missing(), scan);
       }
-      RunningRequest.endTurns(); // Further scans read only new events, and PollPause paces them.
+      context.running().endTurns(); // Further scans read only new events, and PollPause paces them.
       pause.park(context.tenant(), end - nanos.getAsLong());
     }
   }
@@ -138,7 +137,7 @@ public final class EventService {
     Optional<String> id = before.filter(text -> !text.equals(LATEST));
     if (id.isPresent() && !isInHistory(id.get())) {
       // This node may just be behind the one that served the event.
-      state.catchUp();
+      state.during(context).catchUp();
       if (!isInHistory(id.get())) {
         throw ProblemException.refused(
             Problem.Code.EVENT_NOT_FOUND,

@@ -68,7 +68,9 @@ public final class GapService {
       Selections.requireSeries(namespace, series);
     }
     PeriodSpan span =
-        state.readLocal(view -> selectedOrCurrent(view, namespace, calendar, selection));
+        state
+            .during(context)
+            .readLocal(view -> selectedOrCurrent(view, namespace, calendar, selection));
     Place line =
         new Place(
             series != null && Lines.areBySeries(namespace) ? series : "",
@@ -76,12 +78,12 @@ public final class GapService {
             0);
     Tally tally =
         new Tally(pageToken.map(token -> Place.parse(token, line)).orElse(Place.START), limit);
-    SlicedRead read = new SlicedRead(state, scans, context.caller(), namespace);
+    SlicedRead read = new SlicedRead(state, scans, context, namespace);
     var report = new LineCount.Context(namespace, calendar, printing, selection, read, tally);
     // This comes first, because a period or a transaction that ends during the count may add
     // numbers.
     boolean closed =
-        state.readLocal(view -> isClosed(view, namespace, selection, span))
+        state.during(context).readLocal(view -> isClosed(view, namespace, selection, span))
             && !PendingCommits.exist(report, span.label());
     read.forEachCounter(series, each -> view -> pushLines(view, report, each, span));
     if (series != null && pageToken.isEmpty()) {
@@ -139,7 +141,7 @@ public final class GapService {
 
   private NamespaceRecord sequence(RequestContext context, NamespaceName name) {
     NamespaceRecord namespace =
-        state.read(view -> StoredNamespaces.require(view, context.tenant(), name));
+        state.during(context).read(view -> StoredNamespaces.require(view, context.tenant(), name));
     if (namespace.rule().sequence() == null) {
       throw ProblemException.refused(
           Problem.Code.WRONG_KIND,

@@ -63,7 +63,7 @@ public final class ImportService {
    */
   public Imported importDocuments(
       RequestContext context, NamespaceName name, List<Row> rows, boolean dryRun, Mode mode) {
-    Batch batch = state.read(view -> read(view, context, name, rows, mode));
+    Batch batch = state.during(context).read(view -> read(view, context, name, rows, mode));
     RegisterOutcome.Imported counts = run(context, batch, dryRun);
     List<Line> lines =
         state

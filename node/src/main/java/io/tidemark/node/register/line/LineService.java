@@ -69,22 +69,27 @@ public final class LineService {
   public Page<UsedSeries> series(
       RequestContext context, NamespaceName name, int limit, Optional<String> pageToken) {
     NamespaceRecord namespace =
-        state.read(view -> StoredNamespaces.require(view, context.tenant(), name));
+        state.during(context).read(view -> StoredNamespaces.require(view, context.tenant(), name));
     SequenceRule rule = namespace.rule().sequence();
     if (rule == null || !rule.hasSeries()) {
       return new Page<>(List.of(), Optional.empty());
     }
     if (rule.hasSeriesLines()) {
-      return state.readLocal(
-          view ->
-              withCounters(
-                  view, StoredNamespaces.require(view, context.tenant(), name), limit, pageToken));
+      return state
+          .during(context)
+          .readLocal(
+              view ->
+                  withCounters(
+                      view,
+                      StoredNamespaces.require(view, context.tenant(), name),
+                      limit,
+                      pageToken));
     }
     if (pageToken.isPresent() && !Template.isSeries(pageToken.get())) {
       throw ProblemException.invalidPageToken(pageToken.get());
     }
     FirstNames names = new FirstNames(Comparator.naturalOrder(), pageToken, limit);
-    SlicedRead read = new SlicedRead(state, scans, context.caller(), namespace);
+    SlicedRead read = new SlicedRead(state, scans, context, namespace);
     read.forEachSeries(
         series ->
             _ -> {
@@ -127,7 +132,7 @@ public final class LineService {
       int limit,
       Optional<String> pageToken) {
     NamespaceRecord namespace =
-        state.read(view -> StoredNamespaces.require(view, context.tenant(), name));
+        state.during(context).read(view -> StoredNamespaces.require(view, context.tenant(), name));
     if (series != null) {
       Selections.requireSeries(namespace, series);
     }
@@ -139,7 +144,7 @@ public final class LineService {
       throw ProblemException.invalidPageToken(pageToken.get());
     }
     FirstNames labels = new FirstNames(Comparator.reverseOrder(), pageToken, limit);
-    new SlicedRead(state, scans, context.caller(), namespace)
+    new SlicedRead(state, scans, context, namespace)
         .forEachCounter(
             series,
             each ->

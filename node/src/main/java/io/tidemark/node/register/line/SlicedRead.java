@@ -9,9 +9,9 @@ import io.tidemark.core.value.FeatureLevel;
 import io.tidemark.node.issue.StoredNamespaces;
 import io.tidemark.node.log.ClusterState;
 import io.tidemark.node.log.ScanThread;
-import io.tidemark.node.service.request.Caller;
 import io.tidemark.node.service.request.Problem;
 import io.tidemark.node.service.request.ProblemException;
+import io.tidemark.node.service.request.RequestContext;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Optional;
@@ -44,15 +44,15 @@ public final class SlicedRead {
 
   private final ClusterState state;
   private final ScanThread scans;
-  private final Caller caller;
+  private final RequestContext context;
   private final NamespaceRecord namespace;
   private final Deque<Step> steps = new ArrayDeque<>();
 
   public SlicedRead(
-      ClusterState state, ScanThread scans, Caller caller, NamespaceRecord namespace) {
-    this.state = state;
+      ClusterState state, ScanThread scans, RequestContext context, NamespaceRecord namespace) {
+    this.state = state.during(context);
     this.scans = scans;
-    this.caller = caller;
+    this.context = context;
     this.namespace = namespace;
   }
 
@@ -131,7 +131,7 @@ public final class SlicedRead {
             () -> {
               boolean done = next.get();
               while (!done) {
-                done = scans.run(caller, next);
+                done = scans.run(context, next);
               }
               return done;
             });

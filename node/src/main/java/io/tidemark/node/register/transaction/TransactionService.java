@@ -392,7 +392,7 @@ public final class TransactionService {
     }
     TransactionQuery query =
         new TransactionQuery(context.caller(), wanted, namespace, limit, after);
-    return state.read(view -> query.page(view, printing));
+    return state.during(context).read(view -> query.page(view, printing));
   }
 
   /** Retries if a period or date ended between the lookup and the commit. */

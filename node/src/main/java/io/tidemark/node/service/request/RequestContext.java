@@ -9,13 +9,15 @@ import io.tidemark.core.value.TenantId;
  * @param requestId supplied by the caller or generated, for logs and audit; empty for the node's
  *     own work, and for requests that are served from memory
  * @param dryRun whether its commands are only tried on this node's state
+ * @param running its deadline, its client and its turn on the CPU
  */
-public record RequestContext(Caller caller, String requestId, boolean dryRun) {
+public record RequestContext(
+    Caller caller, String requestId, boolean dryRun, RunningRequest running) {
 
   private static final RequestContext NODE = ofNode(TenantId.DEFAULT);
 
   public RequestContext(Caller caller, String requestId) {
-    this(caller, requestId, false);
+    this(caller, requestId, false, RunningRequest.NONE);
   }
 
   /** Creates a context for an unrestricted caller that has only a name. */
@@ -45,6 +47,16 @@ public record RequestContext(Caller caller, String requestId, boolean dryRun) {
 
   /** Returns a copy with a request id. */
   public RequestContext named(String id) {
-    return new RequestContext(caller, id, dryRun);
+    return new RequestContext(caller, id, dryRun, running);
+  }
+
+  /** Returns a copy with another caller. */
+  public RequestContext by(Caller other) {
+    return new RequestContext(other, requestId, dryRun, running);
+  }
+
+  /** Returns a copy for a request that may wait. */
+  public RequestContext in(RunningRequest request) {
+    return new RequestContext(caller, requestId, dryRun, request);
   }
 }

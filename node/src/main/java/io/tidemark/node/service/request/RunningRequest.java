@@ -1,26 +1,24 @@
 package io.tidemark.node.service.request;
 
 import io.tidemark.node.service.request.Requester.Work;
+import io.tidemark.node.service.request.Turns.Turn;
+import io.tidemark.node.support.Ticker;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.function.Consumer;
-import java.util.function.Function;
-import java.util.function.LongSupplier;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The request that the current thread serves. Decides when it gets the CPU, and when it is dropped
- * with a {@link ProblemException}. The static methods do nothing on a thread without a request.
+ * A request's deadline, its client and its turn on the CPU. It travels in the {@link
+ * RequestContext}, and drops the request by throwing a {@link ProblemException}.
  *
  * <ol>
- *   <li>A request is dropped at its start if its client has left, or if it got no thread in time.
- *   <li>A costly request runs only in a {@linkplain Turns turn}, which it gives up while it waits.
- *   <li>A read or a costly request is also dropped after a wait, if its client has left or its next
- *       turn doesn't come in time.
+ *   <li>A request is dropped at its start if it got no thread in time.
+ *   <li>It is dropped at its start, and after a wait, if its client has left.
+ *   <li>Bulk work runs only in a {@linkplain Turns turn}, which it gives up while it waits.
  *   <li>Once a request begins a change, it is never dropped, and needs no turn.
  * </ol>
  *
@@ -38,220 +36,130 @@ public final class RunningRequest {
   public static final Problem ABANDONED =
       Problem.unavailable(Problem.Code.OVERLOADED, "the client left before the request was served");
 
+  /** For work without a client, which is never dropped and takes no turns. */
+  static final RunningRequest NONE =
+      new RunningRequest(
+          new Requester(Work.REST_OF_CHANGE, () -> false),
+          new Turns(0, Duration.ZERO),
+          () -> 0,
+          UnaryOperator.identity());
+
   /** A client may send a change and close at once. Only a delayed change counts as abandoned. */
   private static final Duration CHANGE_GRACE = Duration.ofSeconds(1);
 
   private static final Duration PAUSE = Duration.ofNanos(50_000);
 
-  /** Runs a task after the time for which a waiting batch may keep its turn. */
+  /** Runs a task after the time for which a blocked thread may keep its turn. */
   private static final Executor AFTER_SHORT_WAIT =
       CompletableFuture.delayedExecutor(200, TimeUnit.MILLISECONDS);
 
-  private static final ScopedValue<RunningRequest> CURRENT = ScopedValue.newInstance();
-
-  /** Why a request that waited for the CPU was dropped. */
-  public enum Drop {
-    ABANDONED,
-    LATE
-  }
-
   private final Requester requester;
   private final Turns turns;
-  private final LongSupplier nanos;
-  private final Consumer<Drop> onDrop;
+  private final Ticker ticker;
+  private final UnaryOperator<Problem> refusing;
   private final long queuedNanos;
+  private boolean changing;
 
-  /** Atomic, because a timer may end the turn of a batch. */
-  private final AtomicBoolean inTurn = new AtomicBoolean();
+  /** Whose turns the request takes; null while it does no bulk work. */
+  private @Nullable Object holder;
 
-  /** Whose turns the request takes; null if it needs none. */
-  private @Nullable Object tenant;
-
-  private boolean droppable;
+  private @Nullable Turn turn;
 
   /**
-   * Creates a request that is about to get a thread.
+   * Creates a request that has just arrived.
    *
-   * @param nanos monotonic clock
+   * @param refusing counts a refusal, and returns it
    */
   public RunningRequest(
-      Requester requester, Turns turns, LongSupplier nanos, Consumer<Drop> onDrop) {
+      Requester requester, Turns turns, Ticker ticker, UnaryOperator<Problem> refusing) {
     this.requester = requester;
     this.turns = turns;
-    this.nanos = nanos;
-    this.onDrop = onDrop;
-    this.queuedNanos = nanos.getAsLong();
-    this.droppable = requester.work() == Work.READ;
+    this.ticker = ticker;
+    this.refusing = refusing;
+    this.queuedNanos = ticker.nanos();
+    this.changing = requester.work() == Work.REST_OF_CHANGE;
   }
 
-  /**
-   * Runs the request on this thread.
-   *
-   * @param dropped produces the result instead if the request is dropped at its start
-   */
-  public <T> T run(Supplier<T> task, Function<Problem, T> dropped) {
-    if (requester.work() != Work.REST_OF_CHANGE) {
-      if (isAbandoned()) {
-        return dropped.apply(drop(Drop.ABANDONED));
-      }
-      if (isOlderThan(Turns.WAIT_MAX)) {
-        return dropped.apply(drop(Drop.LATE));
-      }
+  /** Returns why the request is dropped now that it has a thread, or null if it may run. */
+  public @Nullable Problem refusalAtStart() {
+    if (isUnwanted()) {
+      return refusing.apply(ABANDONED);
     }
-    return bound(task);
+    return !changing && isOlderThan(Turns.WAIT_MAX) ? refusing.apply(LATE) : null;
   }
 
-  /**
-   * Declares the rest of the request costly, and waits for its turn. Call it before any change, and
-   * start each change with {@link #beginChange}.
-   */
-  public static void takeTurns(Object tenant) {
-    RunningRequest request = current();
-    if (request != null
-        && !request.inTurn.get()
-        && request.requester.work() != Work.REST_OF_CHANGE) {
-      request.tenant = tenant;
-      request.droppable = true;
-      request.awaitTurn(/* resumes= */ false);
+  /** Runs bulk work in a turn of the given tenant or principal, behind its other requests. */
+  public <T> T inTurn(Object of, Supplier<T> work) {
+    if (changing || holder != null) {
+      return work.get();
     }
-  }
-
-  /**
-   * Issues a costly batch in one turn. It keeps the turn during a short wait for a commit, because
-   * it can't be dropped afterwards. After a long wait, it finishes without a turn.
-   */
-  public static <T> Result<T> inTurn(Object tenant, Supplier<Result<T>> batch) {
+    holder = of;
     try {
-      takeTurns(tenant);
-    } catch (ProblemException e) {
-      return Result.failure(e.problem());
-    }
-    RunningRequest request = current();
-    if (request != null) {
-      request.droppable = false;
-      request.tenant = null;
-      request.leaveTurnIfStalled(Thread.currentThread());
-    }
-    try {
-      return batch.get();
+      awaitTurn(/* resumes= */ false);
+      return work.get();
     } finally {
       endTurns();
+    }
+  }
+
+  /** Like {@link #inTurn}, for the path that issues IDs, which returns its problems. */
+  public <T> Result<T> issueInTurn(Object of, Supplier<Result<T>> batch) {
+    try {
+      return inTurn(of, batch);
+    } catch (ProblemException e) {
+      return Result.failure(e.problem());
     }
   }
 
   /** Declares that the rest of the request is cheap. */
-  public static void endTurns() {
-    RunningRequest request = current();
-    if (request != null) {
-      request.tenant = null;
-      request.leaveTurn();
-    }
+  public void endTurns() {
+    holder = null;
+    leaveTurn();
   }
 
   /** Declares that the request may take effect from now on. */
-  public static void beginChange() {
-    RunningRequest request = current();
-    if (request != null) {
-      request.droppable = false;
-      endTurns();
-    }
+  public void beginChange() {
+    changing = true;
+    endTurns();
   }
 
   /** Runs something that waits, such as for a quorum, and may drop the request afterwards. */
-  public static <T> T waitFor(Supplier<T> wait) {
-    RunningRequest request = current();
-    if (request == null) {
-      return wait.get();
-    }
-    request.leaveTurn();
+  public <T> T waitFor(Supplier<T> wait) {
+    leaveTurn();
     T result = wait.get();
     requireClient();
-    request.awaitTurn(/* resumes= */ true);
+    awaitTurn(/* resumes= */ true);
     return result;
   }
 
-  /** Like {@link #waitFor(Supplier)}, for a wait without a result. */
-  public static void waitFor(Runnable wait) {
-    var _ =
-        waitFor(
-            () -> {
-              wait.run();
-              return true;
-            });
-  }
-
   /** Returns whether the request's client has left, and the request may end early. */
-  public static boolean isUnwanted() {
-    RunningRequest request = current();
-    return request != null && request.droppable && request.isAbandoned();
+  public boolean isUnwanted() {
+    return !changing
+        && requester.hasLeft().getAsBoolean()
+        && (requester.work() == Work.READ || isOlderThan(CHANGE_GRACE));
   }
 
   /** Drops the request if it {@link #isUnwanted}. */
-  public static void requireClient() {
+  public void requireClient() {
     if (isUnwanted()) {
-      throw new ProblemException(ABANDONED);
-    }
-  }
-
-  /**
-   * Returns a check that drops this request if its client has left, for work that it hands to
-   * another thread. That work must not call it once it has begun a change.
-   */
-  public static Runnable clientCheck() {
-    RunningRequest request = current();
-    return () -> {
-      if (request != null && request.isAbandoned()) {
-        throw new ProblemException(request.drop(Drop.ABANDONED));
-      }
-    };
-  }
-
-  /**
-   * Returns a step that continues this request on any thread, after its own has ended. Each call
-   * queues like a new request, so that long exports can't starve their tenant's lists.
-   */
-  public static <T, R> Function<T, R> continuing(Function<T, R> step) {
-    RunningRequest request = current();
-    if (request == null) {
-      return step;
-    }
-    return input ->
-        request.bound(
-            () -> {
-              requireClient();
-              request.awaitTurn(/* resumes= */ false);
-              return step.apply(input);
-            });
-  }
-
-  private static @Nullable RunningRequest current() {
-    return CURRENT.isBound() ? CURRENT.get() : null;
-  }
-
-  private <T> T bound(Supplier<T> task) {
-    try {
-      return ScopedValue.where(CURRENT, this).call(task::get);
-    } finally {
-      leaveTurn();
+      throw new ProblemException(refusing.apply(ABANDONED));
     }
   }
 
   private void awaitTurn(boolean resumes) {
-    if (tenant == null || inTurn.get()) {
+    if (holder == null) {
       return;
     }
-    Turns.Outcome outcome = turns.take(tenant, resumes);
-    if (outcome == Turns.Outcome.REFUSED) {
-      throw new ProblemException(drop(Drop.LATE));
+    Turn taken = turns.take(holder, resumes);
+    if (taken == null) {
+      throw new ProblemException(refusing.apply(LATE));
     }
-    inTurn.set(true);
-    if (outcome == Turns.Outcome.AFTER_WAIT) {
-      if (isAbandoned()) {
-        leaveTurn();
-        throw new ProblemException(drop(Drop.ABANDONED));
-      }
+    turn = taken;
+    requireClient();
+    if (taken.followsWait()) {
       letOthersRun();
     }
+    releaseIfStalled(taken, Thread.currentThread());
   }
 
   /**
@@ -267,34 +175,25 @@ public final class RunningRequest {
   }
 
   private void leaveTurn() {
-    if (inTurn.getAndSet(false)) {
-      turns.release();
+    if (turn != null) {
+      turn.release();
+      turn = null;
     }
   }
 
   /** Keeps an election or a slow archive from holding up the requests that don't need them. */
-  private void leaveTurnIfStalled(Thread batch) {
+  private static void releaseIfStalled(Turn taken, Thread thread) {
     AFTER_SHORT_WAIT.execute(
         () -> {
-          if (batch.getState() != Thread.State.RUNNABLE) {
-            leaveTurn();
-          } else if (inTurn.get()) {
-            leaveTurnIfStalled(batch);
+          if (thread.getState() != Thread.State.RUNNABLE) {
+            taken.release();
+          } else if (taken.isHeld()) {
+            releaseIfStalled(taken, thread);
           }
         });
   }
 
-  private boolean isAbandoned() {
-    return requester.hasLeft().getAsBoolean()
-        && (requester.work() == Work.READ || isOlderThan(CHANGE_GRACE));
-  }
-
   private boolean isOlderThan(Duration age) {
-    return nanos.getAsLong() - queuedNanos >= age.toNanos();
-  }
-
-  private Problem drop(Drop why) {
-    onDrop.accept(why);
-    return why == Drop.LATE ? LATE : ABANDONED;
+    return ticker.nanos() - queuedNanos >= age.toNanos();
   }
 }

@@ -3,23 +3,48 @@ package io.tidemark.node.service.request;
 import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Limits how many costly requests use the CPU at once, and serves the tenants of the others in
- * rotation. Requests reach it through {@link RunningRequest}. Thread-safe.
+ * Limits how much bulk work runs at once, and serves the tenants that wait in rotation.
+ * Thread-safe.
  */
 public final class Turns {
   /** How long a request may wait for a turn, or for a thread. */
   public static final Duration WAIT_MAX = Duration.ofSeconds(5);
 
-  private final TenantRotation<CountDownLatch> waiting = new TenantRotation<>();
+  private final TenantRotation<Turn> waiting = new TenantRotation<>();
   private final Duration waitMax;
   private int free;
 
-  enum Outcome {
-    AT_ONCE,
-    AFTER_WAIT,
-    REFUSED
+  /** The right to run. */
+  public final class Turn {
+    private final CountDownLatch granted = new CountDownLatch(1);
+    private volatile boolean released;
+
+    /** Returns whether the holder had to queue. */
+    boolean followsWait() {
+      return granted.getCount() == 0;
+    }
+
+    boolean isHeld() {
+      return !released;
+    }
+
+    /** Passes the turn on, unless that has happened before. */
+    public void release() {
+      synchronized (Turns.this) {
+        if (!released) {
+          released = true;
+          Turn next = waiting.poll();
+          if (next == null) {
+            free++;
+          } else {
+            next.granted.countDown();
+          }
+        }
+      }
+    }
   }
 
   /** Leaves a core to other virtual threads, because they can't preempt a costly request. */
@@ -33,39 +58,30 @@ public final class Turns {
   }
 
   /**
-   * Waits for a turn, which the caller must {@link #release} unless it is refused.
+   * Waits for a turn, and returns null if it doesn't come in time.
    *
    * @param resumes whether the request has had a turn before, and so precedes its tenant's others
    */
-  Outcome take(Object tenant, boolean resumes) {
-    CountDownLatch granted = new CountDownLatch(1);
+  public @Nullable Turn take(Object tenant, boolean resumes) {
+    Turn turn = new Turn();
     synchronized (this) {
       if (free > 0) {
         free--;
-        return Outcome.AT_ONCE;
+        return turn;
       }
       if (resumes) {
-        waiting.addFirst(tenant, granted);
+        waiting.addFirst(tenant, turn);
       } else {
-        waiting.addLast(tenant, granted);
+        waiting.addLast(tenant, turn);
       }
     }
     try {
-      var _ = granted.await(waitMax.toNanos(), TimeUnit.NANOSECONDS);
+      var _ = turn.granted.await(waitMax.toNanos(), TimeUnit.NANOSECONDS);
     } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
     }
     synchronized (this) {
-      return waiting.remove(tenant, granted) ? Outcome.REFUSED : Outcome.AFTER_WAIT;
-    }
-  }
-
-  synchronized void release() {
-    CountDownLatch next = waiting.poll();
-    if (next == null) {
-      free++;
-    } else {
-      next.countDown();
+      return waiting.remove(tenant, turn) ? null : turn;
     }
   }
 }

@@ -3,16 +3,19 @@ package io.tidemark.node.service.request;
 import static io.tidemark.node.issue.TestingNode.get;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.tidemark.node.service.request.Requester.Work;
-import io.tidemark.node.service.request.RunningRequest.Drop;
+import io.tidemark.node.service.request.Turns.Turn;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
@@ -24,42 +27,58 @@ final class RunningRequestTest {
 
   private final AtomicBoolean left = new AtomicBoolean();
   private final AtomicLong nanos = new AtomicLong();
-  private final List<Drop> drops = new CopyOnWriteArrayList<>();
+  private final List<Problem> drops = new CopyOnWriteArrayList<>();
   private Turns turns = new Turns(1, Duration.ZERO);
 
   private RunningRequest request(Work work) {
-    return new RunningRequest(new Requester(work, left::get), turns, nanos::get, drops::add);
+    return new RunningRequest(
+        new Requester(work, left::get),
+        turns,
+        nanos::get,
+        why -> {
+          drops.add(why);
+          return why;
+        });
   }
 
-  private static String outcome(RunningRequest request, Runnable task) {
+  private static String outcome(RunningRequest request, Consumer<RunningRequest> task) {
+    Problem dropped = request.refusalAtStart();
+    if (dropped != null) {
+      return dropped.detail();
+    }
     try {
-      return request.run(
-          () -> {
-            task.run();
-            return SERVED;
-          },
-          Problem::detail);
+      task.accept(request);
+      return SERVED;
     } catch (ProblemException e) {
       return e.problem().detail();
     }
   }
 
-  private String costly(Work work, String tenant, Runnable task) {
+  private String costly(Work work, String tenant, Consumer<RunningRequest> task) {
     return outcome(
         request(work),
-        () -> {
-          RunningRequest.takeTurns(tenant);
-          task.run();
-        });
+        request ->
+            request.inTurn(
+                tenant,
+                () -> {
+                  task.accept(request);
+                  return true;
+                }));
   }
 
-  private void assertTurnIsFree() {
-    assertEquals(Turns.Outcome.AT_ONCE, turns.take("other", false));
-    turns.release();
+  private Turn takeFreeTurn() {
+    Turn turn = Objects.requireNonNull(turns.take("other", false));
+    assertFalse(turn.followsWait());
+    return turn;
+  }
+
+  private boolean assertTurnIsFree() {
+    takeFreeTurn().release();
+    return true;
   }
 
   /** Starts a costly read, and returns once it waits for its turn. */
-  private CompletableFuture<String> queue(String tenant, Runnable task) {
+  private CompletableFuture<String> queue(String tenant, Consumer<RunningRequest> task) {
     return queue(() -> costly(Work.READ, tenant, task));
   }
 
@@ -73,16 +92,16 @@ final class RunningRequestTest {
     return result;
   }
 
-  private void occupyTurn() {
+  private Turn occupyTurn() {
     turns = new Turns(1, Duration.ofMinutes(5));
-    assertEquals(Turns.Outcome.AT_ONCE, turns.take("other", false));
+    return takeFreeTurn();
   }
 
   @Test
   void aReadWithoutAClientNeverStarts() {
     left.set(true);
-    assertEquals(ABANDONED, outcome(request(Work.READ), () -> {}));
-    assertEquals(List.of(Drop.ABANDONED), drops);
+    assertEquals(ABANDONED, outcome(request(Work.READ), _ -> {}));
+    assertEquals(List.of(RunningRequest.ABANDONED), drops);
   }
 
   @Test
@@ -91,8 +110,8 @@ final class RunningRequestTest {
     RunningRequest delayed = request(Work.CHANGE);
     nanos.addAndGet(Duration.ofSeconds(1).toNanos());
 
-    assertEquals(ABANDONED, outcome(delayed, () -> {}));
-    assertEquals(SERVED, outcome(request(Work.CHANGE), () -> {}));
+    assertEquals(ABANDONED, outcome(delayed, _ -> {}));
+    assertEquals(SERVED, outcome(request(Work.CHANGE), _ -> {}));
   }
 
   @Test
@@ -101,55 +120,54 @@ final class RunningRequestTest {
     RunningRequest rest = request(Work.REST_OF_CHANGE);
     nanos.addAndGet(Turns.WAIT_MAX.toNanos());
 
-    assertEquals(LATE, outcome(change, () -> {}));
+    assertEquals(LATE, outcome(change, _ -> {}));
     left.set(true);
-    assertEquals(SERVED, outcome(rest, () -> {}));
+    assertEquals(SERVED, outcome(rest, _ -> {}));
   }
 
   @Test
   void aCostlyChangeIsDroppedAfterAWaitOnlyBeforeItBegins() {
-    Runnable leaveWhileWaiting =
-        () ->
-            RunningRequest.waitFor(
+    Consumer<RunningRequest> leaveWhileWaiting =
+        request ->
+            request.waitFor(
                 () -> {
                   left.set(true);
-                  nanos.addAndGet(Duration.ofMinutes(1).toNanos());
+                  return nanos.addAndGet(Duration.ofMinutes(1).toNanos());
                 });
 
     assertEquals(ABANDONED, costly(Work.CHANGE, "shop", leaveWhileWaiting));
-    assertEquals(SERVED, outcome(request(Work.CHANGE), leaveWhileWaiting));
-    Runnable change =
-        () -> {
-          RunningRequest.beginChange();
+    Consumer<RunningRequest> change =
+        request -> {
+          request.beginChange();
           assertTurnIsFree();
-          leaveWhileWaiting.run();
+          leaveWhileWaiting.accept(request);
         };
     assertEquals(SERVED, costly(Work.CHANGE, "shop", change));
   }
 
   @Test
   void aRequestHoldsItsTurnExceptWhileItWaits() {
-    Runnable task =
-        () -> {
-          RunningRequest.waitFor(this::assertTurnIsFree);
-          assertEquals(LATE, costly(Work.READ, "outlet", () -> {}));
+    Consumer<RunningRequest> task =
+        request -> {
+          request.waitFor(this::assertTurnIsFree);
+          assertEquals(LATE, costly(Work.READ, "outlet", _ -> {}));
         };
 
     assertEquals(SERVED, costly(Work.READ, "shop", task));
-    assertEquals(List.of(Drop.LATE), drops);
+    assertEquals(List.of(RunningRequest.LATE), drops);
     assertTurnIsFree();
   }
 
   @Test
   void tenantsTakeTurnsInRotation() {
-    occupyTurn();
+    Turn other = occupyTurn();
     List<String> order = new CopyOnWriteArrayList<>();
     List<CompletableFuture<String>> results =
         List.of("a1", "a2", "a3", "b1", "b2").stream()
-            .map(name -> queue(name.substring(0, 1), () -> order.add(name)))
+            .map(name -> queue(name.substring(0, 1), _ -> order.add(name)))
             .toList();
 
-    turns.release();
+    other.release();
 
     results.forEach(result -> assertEquals(SERVED, get(result)));
     assertEquals(List.of("a1", "b1", "a2", "b2", "a3"), order);
@@ -157,14 +175,14 @@ final class RunningRequestTest {
 
   @Test
   void aRequestWhoseClientLeftInTheQueuePassesItsTurnOn() {
-    occupyTurn();
-    CompletableFuture<String> result = queue("shop", () -> {});
+    Turn other = occupyTurn();
+    CompletableFuture<String> result = queue("shop", _ -> {});
 
     left.set(true);
-    turns.release();
+    other.release();
 
     assertEquals(ABANDONED, get(result));
-    assertEquals(List.of(Drop.ABANDONED), drops);
+    assertEquals(List.of(RunningRequest.ABANDONED), drops);
     assertTurnIsFree();
   }
 
@@ -180,20 +198,17 @@ final class RunningRequestTest {
         };
     CompletableFuture<Result<String>> issued =
         CompletableFuture.supplyAsync(
-            () ->
-                request(Work.CHANGE)
-                    .run(() -> RunningRequest.inTurn("shop", batch), Result::failure),
-            Thread::startVirtualThread);
+            () -> request(Work.CHANGE).issueInTurn("shop", batch), Thread::startVirtualThread);
     get(proposed);
 
-    assertEquals(SERVED, costly(Work.READ, "outlet", () -> {}));
+    assertEquals(SERVED, costly(Work.READ, "outlet", _ -> {}));
     commit.complete(Result.of("ids"));
 
     assertEquals(Result.of("ids"), get(issued));
-    assertEquals(Turns.Outcome.AT_ONCE, turns.take("other", false));
+    Turn other = takeFreeTurn();
     // The batch has not released its turn a second time, so the next request must queue.
-    CompletableFuture<String> next = queue("shop", () -> {});
-    turns.release();
+    CompletableFuture<String> next = queue("shop", _ -> {});
+    other.release();
     assertEquals(SERVED, get(next));
   }
 
@@ -201,19 +216,14 @@ final class RunningRequestTest {
   void theNextPageOfAnExportQueuesBehindItsTenantsLists() {
     turns = new Turns(1, Duration.ofMinutes(5));
     List<String> order = new CopyOnWriteArrayList<>();
-    Function<String, Boolean> page =
-        request(Work.READ)
-            .run(
-                () -> {
-                  RunningRequest.takeTurns("shop");
-                  return RunningRequest.<String, Boolean>continuing(order::add);
-                },
-                _ -> _ -> false);
-    assertEquals(Turns.Outcome.AT_ONCE, turns.take("other", false));
-    CompletableFuture<String> list = queue("shop", () -> order.add("list"));
-    CompletableFuture<String> export = queue(() -> page.apply("page") ? SERVED : LATE);
+    RunningRequest exporting = request(Work.READ);
+    assertEquals(SERVED, exporting.inTurn("shop", () -> SERVED));
+    Turn other = takeFreeTurn();
+    CompletableFuture<String> list = queue("shop", _ -> order.add("list"));
+    CompletableFuture<String> export =
+        queue(() -> exporting.inTurn("shop", () -> order.add("page")) ? SERVED : LATE);
 
-    turns.release();
+    other.release();
 
     assertEquals(List.of(SERVED, SERVED), List.of(get(list), get(export)));
     assertEquals(List.of("list", "page"), order);
@@ -221,14 +231,9 @@ final class RunningRequestTest {
 
   @Test
   void laterStepsTakeTurnsUntilTheClientLeaves() {
+    RunningRequest exporting = request(Work.READ);
     Function<String, String> page =
-        request(Work.READ)
-            .run(
-                () -> {
-                  RunningRequest.takeTurns("shop");
-                  return RunningRequest.continuing(tenant -> costly(Work.READ, tenant, () -> {}));
-                },
-                _ -> Function.identity());
+        tenant -> exporting.inTurn("shop", () -> costly(Work.READ, tenant, _ -> {}));
 
     assertEquals(LATE, page.apply("outlet"));
     assertTurnIsFree();
