@@ -16,7 +16,6 @@ import io.tidemark.http.capacity.ClientLimits;
 import io.tidemark.http.capacity.HttpConnections;
 import io.tidemark.http.capacity.WaitingRequests;
 import io.tidemark.http.console.ConsoleConfig;
-import io.tidemark.http.edge.BlockingExecutor;
 import io.tidemark.http.edge.CorsPolicy;
 import io.tidemark.http.edge.Http2Connections;
 import io.tidemark.http.edge.ProxyUpgradeGuard;
@@ -156,6 +155,7 @@ public final class HttpServer {
     context.registerSingleton(InstantSource.class, content.wall());
     WaitingRequests waiting =
         new WaitingRequests(
+            content.node().load(),
             content.limits().blockingMax(),
             content.limits().longPollsMax(),
             content.limits().bodyBytesMax());
@@ -184,7 +184,7 @@ public final class HttpServer {
               content.node()::isLeader,
               context.getBean(RequestContexts.class),
               context.getBean(RequestIds.class),
-              context.getBean(BlockingExecutor.class),
+              waiting,
               crossOrigin,
               new RequestMeters(content.registry()),
               content.wall(),
@@ -230,12 +230,13 @@ public final class HttpServer {
     try {
       if (!awaitDrained(drained, drainMillisMax)) {
         LOG.warn("interrupting requests that did not finish within {} ms", drainMillisMax);
-        context.getBean(BlockingExecutor.class).interrupt();
+        context.getBean(WaitingRequests.class).interrupt();
         awaitDrained(drained, CUT_OFF_MILLIS_MAX);
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     } finally {
+      context.getBean(WaitingRequests.class).interrupt();
       context.close();
     }
   }

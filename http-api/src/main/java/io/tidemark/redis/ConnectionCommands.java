@@ -1,8 +1,8 @@
 package io.tidemark.redis;
 
 import io.tidemark.access.Permission;
+import io.tidemark.http.capacity.WaitingRequests;
 import io.tidemark.http.capacity.WaitingRequests.Claim;
-import io.tidemark.http.edge.BlockingExecutor;
 import io.tidemark.http.problem.ServerLimits;
 import io.tidemark.node.NodeServices;
 import io.tidemark.node.service.request.Caller;
@@ -26,12 +26,12 @@ final class ConnectionCommands {
   private static final String SYNTAX_ERROR = "ERR syntax error";
 
   private final NodeServices node;
-  private final BlockingExecutor executor;
+  private final WaitingRequests waiting;
   private final CommandLog commandLog;
 
-  ConnectionCommands(NodeServices node, BlockingExecutor executor, CommandLog commandLog) {
+  ConnectionCommands(NodeServices node, WaitingRequests waiting, CommandLog commandLog) {
     this.node = node;
-    this.executor = executor;
+    this.waiting = waiting;
     this.commandLog = commandLog;
   }
 
@@ -193,7 +193,7 @@ final class ConnectionCommands {
       completeAuthentication(session, credential, Result.of(known), onSuccess, out);
       return null;
     }
-    return executor
+    return waiting
         .run(
             Claim.blocking(Caller.pending(credential)),
             session.login().requester(),

@@ -23,7 +23,6 @@ import io.tidemark.http.capacity.ClientConnections;
 import io.tidemark.http.capacity.ClientLimits;
 import io.tidemark.http.capacity.WaitingRequests;
 import io.tidemark.http.capacity.WaitingRequests.Kind;
-import io.tidemark.http.edge.BlockingExecutor;
 import io.tidemark.http.edge.CorsPolicy;
 import io.tidemark.http.edge.RequestIds;
 import io.tidemark.http.edge.TrustedProxies;
@@ -56,7 +55,7 @@ public final class RedisServer {
   private final @Nullable Forwarder forwarder;
 
   private final RequestIds requestIds;
-  private final BlockingExecutor executor;
+  private final WaitingRequests waiting;
   private final ClientConnections clients;
   private final IncrementCommands increaseCommands;
   private final RedisKeyCommands keyCommands;
@@ -91,8 +90,12 @@ public final class RedisServer {
     Gauge.builder("tidemark.redis.connections.max", content.limits()::connectionsMax)
         .description("The limit of connections to the Redis port")
         .register(content.registry());
-    WaitingRequests waiting =
-        new WaitingRequests(content.limits().blockingMax(), content.limits().longPollsMax());
+    this.waiting =
+        new WaitingRequests(
+            content.node().load(),
+            content.limits().blockingMax(),
+            content.limits().longPollsMax(),
+            0);
     waiting.bindTo(content.registry(), "redis", Kind.BLOCKING, Kind.FORWARDED);
     Forwarding voters = content.node().forwarding();
     this.forwarder =
@@ -106,12 +109,11 @@ public final class RedisServer {
                 waiting,
                 content.proxies());
     this.requestIds = new RequestIds(content.random());
-    this.executor = new BlockingExecutor(waiting);
     CommandLog commandLog = new CommandLog(content.registry(), content.ticker(), connections::size);
-    Sequences sequences = new Sequences(content.node(), executor);
+    Sequences sequences = new Sequences(content.node(), waiting);
     this.increaseCommands = new IncrementCommands(sequences, commandLog);
     this.keyCommands = new RedisKeyCommands(sequences, commandLog);
-    this.connectionCommands = new ConnectionCommands(content.node(), executor, commandLog);
+    this.connectionCommands = new ConnectionCommands(content.node(), waiting, commandLog);
     this.eventLoops =
         new MultiThreadIoEventLoopGroup(
             Runtime.getRuntime().availableProcessors(),
@@ -152,7 +154,7 @@ public final class RedisServer {
     if (tls != null) {
       tls.close();
     }
-    executor.interrupt();
+    waiting.interrupt();
     var _ = connections.close().awaitUninterruptibly(STOP_MILLIS_MAX);
     var _ =
         eventLoops

@@ -8,8 +8,8 @@ import io.tidemark.core.value.NamespaceName;
 import io.tidemark.http.api.namespace.CounterStatus;
 import io.tidemark.http.api.namespace.DeletedCounter;
 import io.tidemark.http.capacity.BatchTurns;
+import io.tidemark.http.capacity.WaitingRequests;
 import io.tidemark.http.capacity.WaitingRequests.Claim;
-import io.tidemark.http.edge.BlockingExecutor;
 import io.tidemark.node.NodeServices;
 import io.tidemark.node.namespace.NamespaceService.Consistency;
 import io.tidemark.node.service.Admission;
@@ -54,14 +54,14 @@ final class Sequences {
 
   private final NodeServices node;
 
-  private final BlockingExecutor executor;
+  private final WaitingRequests waiting;
 
   /** The namespaces known to be plain sequences with a frozen rule. */
   private final Set<NamespaceKey> known = ConcurrentHashMap.newKeySet();
 
-  Sequences(NodeServices node, BlockingExecutor executor) {
+  Sequences(NodeServices node, WaitingRequests waiting) {
     this.node = node;
-    this.executor = executor;
+    this.waiting = waiting;
   }
 
   /**
@@ -94,10 +94,10 @@ final class Sequences {
       return issueOnThread(context, login, key, count);
     }
     Claim claim = Claim.blocking(context.caller());
-    RunningRequest running = executor.begin(claim, login.requester());
+    RunningRequest running = waiting.begin(claim, login.requester());
     BlockingRunner blocking =
         task ->
-            executor
+            waiting
                 .<Result<IssuedIds>>run(
                     claim,
                     running,
@@ -114,7 +114,7 @@ final class Sequences {
 
   /** Returns the turns of the large increments on an event loop. */
   BatchTurns turns(EventExecutor loop) {
-    return executor.waiting().batchTurns(loop);
+    return waiting.batchTurns(loop);
   }
 
   private Claim claim(Login login) {
@@ -126,7 +126,7 @@ final class Sequences {
   private CompletionStage<Result<IssuedIds>> issueOnThread(
       RequestContext context, Login login, RedisKey key, int count) {
     NamespaceName name = key.name();
-    return executor.run(
+    return waiting.run(
         claim(login),
         login.requester(),
         () ->
@@ -159,7 +159,7 @@ final class Sequences {
       Set<Permission> permissions,
       NamespaceName name,
       Consistency consistency) {
-    return executor.run(
+    return waiting.run(
         claim(login),
         login.requester(),
         () ->
@@ -193,7 +193,7 @@ final class Sequences {
   CompletionStage<Result<SetResult>> begin(
       Login login, String requestId, RedisKey key, RedisKeyRequest.Create create) {
     NamespaceName name = key.name();
-    return executor.run(
+    return waiting.run(
         claim(login),
         login.requester(),
         () ->

@@ -14,6 +14,7 @@ import io.tidemark.node.InMemoryNode;
 import io.tidemark.node.NodeServices;
 import io.tidemark.node.ServiceSet;
 import io.tidemark.node.cluster.peer.NodeTraffic;
+import io.tidemark.node.config.NodeLimits;
 import io.tidemark.node.operate.ClusterObservation.Health;
 import io.tidemark.node.operate.ClusterObservation.Overview;
 import io.tidemark.node.operate.StateReport;
@@ -22,6 +23,7 @@ import io.tidemark.node.service.IdIssuing.BlockingRunner;
 import io.tidemark.node.service.IdText;
 import io.tidemark.node.service.IssueRequest;
 import io.tidemark.node.service.IssuedIds;
+import io.tidemark.node.service.request.LoadControl;
 import io.tidemark.node.service.request.Problem;
 import io.tidemark.node.service.request.ProblemException;
 import io.tidemark.node.service.request.RequestContext;
@@ -69,6 +71,9 @@ public final class ObservedNode implements NodeServices, AutoCloseable {
   volatile List<NodeTraffic> traffic = List.of();
 
   private volatile InMemoryNode real = new InMemoryNode();
+
+  /** Outlasts a reset, as the server does. */
+  private final LoadControl load = new LoadControl(NodeLimits.DEFAULT, System::nanoTime);
 
   public InMemoryNode real() {
     return real;
@@ -141,6 +146,11 @@ public final class ObservedNode implements NodeServices, AutoCloseable {
   @Override
   public NodeName self() {
     return real.self();
+  }
+
+  @Override
+  public LoadControl load() {
+    return load;
   }
 
   @Override

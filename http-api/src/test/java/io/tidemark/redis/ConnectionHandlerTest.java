@@ -22,10 +22,11 @@ import io.tidemark.core.namespace.SequenceRule.RangeSize;
 import io.tidemark.core.value.TenantId;
 import io.tidemark.http.ObservedNode;
 import io.tidemark.http.capacity.WaitingRequests;
-import io.tidemark.http.edge.BlockingExecutor;
 import io.tidemark.http.edge.RecentRequests;
 import io.tidemark.http.edge.RequestIds;
 import io.tidemark.http.problem.ServerLimits;
+import io.tidemark.node.config.NodeLimits;
+import io.tidemark.node.service.request.LoadControl;
 import io.tidemark.node.service.request.Problem;
 import io.tidemark.period.Reset;
 import java.io.IOException;
@@ -48,10 +49,11 @@ final class ConnectionHandlerTest {
   private static final NamespaceRule FROM_MEMORY = NamespaceRule.of(SequenceRule.DEFAULT);
 
   @AutoClose private final ObservedNode node = new ObservedNode();
-  private final BlockingExecutor executor = new BlockingExecutor(new WaitingRequests(8, 0));
+  private final WaitingRequests waiting =
+      new WaitingRequests(new LoadControl(NodeLimits.DEFAULT, System::nanoTime), 8, 0, 0);
   private final SimpleMeterRegistry registry = new SimpleMeterRegistry();
   private final CommandLog journal = new CommandLog(registry, System::nanoTime, () -> 1);
-  private final Sequences sequences = new Sequences(node, executor);
+  private final Sequences sequences = new Sequences(node, waiting);
   private final Flushes flushes = new Flushes();
   private final EmbeddedChannel channel = new EmbeddedChannel(flushes, handler());
 
@@ -75,13 +77,13 @@ final class ConnectionHandlerTest {
             5),
         new IncrementCommands(sequences, journal),
         new RedisKeyCommands(sequences, journal),
-        new ConnectionCommands(node, executor, journal));
+        new ConnectionCommands(node, waiting, journal));
   }
 
   @AfterEach
   void end() {
     channel.finishAndReleaseAll();
-    executor.interrupt();
+    waiting.interrupt();
   }
 
   /** Sends commands in one write, and compares all responses. */

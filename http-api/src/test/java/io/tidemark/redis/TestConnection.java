@@ -9,8 +9,9 @@ import io.netty.buffer.Unpooled;
 import io.netty.channel.embedded.EmbeddedChannel;
 import io.tidemark.http.ObservedNode;
 import io.tidemark.http.capacity.WaitingRequests;
-import io.tidemark.http.edge.BlockingExecutor;
 import io.tidemark.http.edge.RequestIds;
+import io.tidemark.node.config.NodeLimits;
+import io.tidemark.node.service.request.LoadControl;
 import java.net.InetAddress;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -28,7 +29,8 @@ final class TestConnection implements AutoCloseable {
 
   private static final int TURNS = Math.max(1, Runtime.getRuntime().availableProcessors() - 1);
 
-  private final BlockingExecutor executor;
+  private final WaitingRequests waiting;
+  private final LoadControl load;
   private final EmbeddedChannel channel;
 
   TestConnection(ObservedNode node) {
@@ -37,9 +39,10 @@ final class TestConnection implements AutoCloseable {
 
   /** Creates a connection whose event loop measures large increments with this clock. */
   TestConnection(ObservedNode node, LongSupplier nanos) {
-    executor = new BlockingExecutor(new WaitingRequests(8 + 2 * TURNS, 0, 0, nanos));
+    load = new LoadControl(NodeLimits.DEFAULT, nanos::getAsLong);
+    waiting = new WaitingRequests(load, 8 + 2 * TURNS, 0, 0);
     CommandLog journal = new CommandLog(new SimpleMeterRegistry(), System::nanoTime, () -> 1);
-    Sequences sequences = new Sequences(node, executor);
+    Sequences sequences = new Sequences(node, waiting);
     channel =
         new EmbeddedChannel(
             new ConnectionHandler(
@@ -51,13 +54,13 @@ final class TestConnection implements AutoCloseable {
                     1),
                 new IncrementCommands(sequences, journal),
                 new RedisKeyCommands(sequences, journal),
-                new ConnectionCommands(node, executor, journal)));
+                new ConnectionCommands(node, waiting, journal)));
   }
 
   /** Takes every turn, for good. */
   void occupyTurns() {
     for (int i = 0; i < TURNS; i++) {
-      assertNotNull(executor.turns.take("other", false));
+      assertNotNull(load.turns().take("other", false));
     }
   }
 
@@ -116,6 +119,6 @@ final class TestConnection implements AutoCloseable {
   @Override
   public void close() {
     channel.finishAndReleaseAll();
-    executor.interrupt();
+    waiting.interrupt();
   }
 }

@@ -2,6 +2,7 @@ package io.tidemark.node;
 
 import io.micrometer.core.instrument.MeterRegistry;
 import io.tidemark.core.fault.FaultHandler;
+import io.tidemark.node.service.request.LoadControl;
 import io.tidemark.node.support.Ticker;
 import java.time.InstantSource;
 
@@ -11,6 +12,11 @@ import java.time.InstantSource;
  * @param registry receives the node's metrics
  * @param faults halts the process
  * @param ticker elapsed time, including time that the machine was suspended
+ * @param load admits the work of clients
  */
 record Environment(
-    MeterRegistry registry, FaultHandler faults, InstantSource wall, Ticker ticker) {}
+    MeterRegistry registry,
+    FaultHandler faults,
+    InstantSource wall,
+    Ticker ticker,
+    LoadControl load) {}

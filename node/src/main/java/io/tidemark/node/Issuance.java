@@ -81,7 +81,7 @@ final class Issuance implements DrainService.Work {
     this.confirmation = new Confirmation(quorumRead::confirm, environment.ticker(), holdMillisMax);
     this.periodClock =
         new PeriodClock(known::replicatedMillis, environment.ticker(), environment.wall(), limits);
-    this.service = new IssuingService(limits, leaderTracker, log);
+    this.service = new IssuingService(environment.load(), leaderTracker, log);
     this.meters = new IssuingMeters(environment.registry());
     proposer.reportDurations(LatencyMeters.commits(environment.registry()));
   }

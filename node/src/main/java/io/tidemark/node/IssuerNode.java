@@ -44,6 +44,7 @@ import io.tidemark.node.service.IdIssuing.BlockingRunner;
 import io.tidemark.node.service.IdText;
 import io.tidemark.node.service.IssueRequest;
 import io.tidemark.node.service.IssuedIds;
+import io.tidemark.node.service.request.LoadControl;
 import io.tidemark.node.service.request.Problem;
 import io.tidemark.node.service.request.ProblemException;
 import io.tidemark.node.service.request.Result;
@@ -115,7 +116,9 @@ public final class IssuerNode implements NodeServices {
         };
     this.config = config;
     NodeMeters.ofIssuer(registry, config.zone());
-    this.environment = new Environment(registry, untilLeft, wall, nanos);
+    this.environment =
+        new Environment(registry, untilLeft, wall, nanos, new LoadControl(config.limits(), nanos));
+    environment.load().bindTo(registry);
     PeerTransport transport = new PeerTransport(config.peerTls(), wall);
     transport.watchFiles(scheduler);
     CertificateMeters.register(registry, "peer", transport::certificateExpiry, wall);
@@ -283,6 +286,11 @@ public final class IssuerNode implements NodeServices {
       proposer.close();
       voters.close();
     }
+  }
+
+  @Override
+  public LoadControl load() {
+    return environment.load();
   }
 
   @Override

@@ -49,6 +49,7 @@ import io.tidemark.node.service.IdIssuing.BlockingRunner;
 import io.tidemark.node.service.IdText;
 import io.tidemark.node.service.IssueRequest;
 import io.tidemark.node.service.IssuedIds;
+import io.tidemark.node.service.request.LoadControl;
 import io.tidemark.node.service.request.Problem;
 import io.tidemark.node.service.request.ProblemException;
 import io.tidemark.node.service.request.Result;
@@ -101,6 +102,7 @@ public final class Node implements NodeServices {
   private final FaultHandler faults;
   private final InstantSource wall;
   private final Ticker nanos;
+  private final LoadControl load;
   private final AppliedWatch applied = new AppliedWatch();
   private final LiveStores stores = new LiveStores(STORE_BYTES_MAX);
   private final HistorySampler sampler = new HistorySampler(applied, stores::historyTotals);
@@ -143,6 +145,8 @@ public final class Node implements NodeServices {
     this.faults = faults;
     this.wall = wall;
     this.nanos = nanos;
+    this.load = new LoadControl(config.limits(), nanos);
+    load.bindTo(registry);
     DivergenceMarker diverged =
         new DivergenceMarker(new ReplicaDirectory(DataDirectory.replicaIn(config.dataDir())));
     this.history = new HistoryComparison(config.name(), sampler::samples, diverged.before(faults));
@@ -192,7 +196,7 @@ public final class Node implements NodeServices {
             started,
             encryption,
             applied,
-            new Environment(registry, faults, wall, nanos),
+            new Environment(registry, faults, wall, nanos, load),
             scheduler);
     ProgressMeters.register(registry, started.progress(), started.leadershipService());
     RaftMeters.register(registry, started, config.name(), wall);
@@ -280,6 +284,11 @@ public final class Node implements NodeServices {
     return running == null || servingIfInitialized() == null
         ? null
         : running.issuers().forwardingKey();
+  }
+
+  @Override
+  public LoadControl load() {
+    return load;
   }
 
   @Override

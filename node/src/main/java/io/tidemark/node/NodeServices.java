@@ -6,6 +6,7 @@ import io.tidemark.node.service.Admission;
 import io.tidemark.node.service.Forwarding;
 import io.tidemark.node.service.ForwardingKey;
 import io.tidemark.node.service.IdIssuing;
+import io.tidemark.node.service.request.LoadControl;
 import io.tidemark.node.service.request.Problem;
 import io.tidemark.node.service.request.ProblemException;
 import org.jspecify.annotations.Nullable;
@@ -15,6 +16,9 @@ public interface NodeServices extends IdIssuing, ClusterObservation {
 
   /** Returns the authenticator and authorizer, which is also available while the node starts. */
   Admission admission();
+
+  /** Returns what admits the work of all ports, which is also available while the node starts. */
+  LoadControl load();
 
   /** Returns this node's name. */
   NodeName self();

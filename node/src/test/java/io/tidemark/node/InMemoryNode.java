@@ -42,6 +42,7 @@ import io.tidemark.node.service.IdIssuing.BlockingRunner;
 import io.tidemark.node.service.IdText;
 import io.tidemark.node.service.IssueRequest;
 import io.tidemark.node.service.IssuedIds;
+import io.tidemark.node.service.request.LoadControl;
 import io.tidemark.node.service.request.RequestContext;
 import io.tidemark.node.service.request.Result;
 import io.tidemark.replica.DataKeyStatus;
@@ -81,6 +82,7 @@ public final class InMemoryNode implements NodeServices, AutoCloseable {
   private final AtomicLong nonces = new AtomicLong();
   private final Queue<Fault> faults = new ConcurrentLinkedQueue<>();
   private final Scheduler scheduler = new Scheduler();
+  private final LoadControl load = new LoadControl(NodeLimits.DEFAULT, System::nanoTime);
   private final InMemoryMember member;
   private final MasterKeySource masterKeys;
   private final Path directory;
@@ -155,7 +157,7 @@ public final class InMemoryNode implements NodeServices, AutoCloseable {
             masterKeys,
             () -> new DataKeyStatus(null, Set.of(), true, "", 0),
             () -> DataKeyStatus.Need.NOTHING);
-    Environment environment = new Environment(registry, faults::add, this::now, this::nanos);
+    Environment environment = new Environment(registry, faults::add, this::now, this::nanos, load);
     Serving started = new Serving(config, member, encryption, applied, environment, scheduler);
     started.start(number -> incarnation = number);
     Awaitility.await()
@@ -247,6 +249,11 @@ public final class InMemoryNode implements NodeServices, AutoCloseable {
   @Override
   public NodeName self() {
     return FakePeers.N1;
+  }
+
+  @Override
+  public LoadControl load() {
+    return load;
   }
 
   @Override

@@ -47,7 +47,7 @@ public final class BatchTurns {
     /** Drops the batch if it still waits, because its client has left. */
     public void abandon() {
       if (queue.remove(Holder.of(caller), this)) {
-        waiting.shed(caller, Kind.BATCH, RunningRequest.ABANDONED);
+        waiting.refuse(caller, Kind.BATCH, RunningRequest.ABANDONED);
       }
     }
   }
@@ -103,7 +103,7 @@ public final class BatchTurns {
       if (next != null) {
         boolean inTime = nanos.getAsLong() - next.queuedNanos < Turns.WAIT_MAX.toNanos();
         if (!inTime) {
-          waiting.shed(next.caller, Kind.BATCH, RunningRequest.LATE);
+          waiting.refuse(next.caller, Kind.BATCH, RunningRequest.LATE);
         }
         next.batch.resume(inTime);
       }

@@ -1,34 +1,36 @@
 package io.tidemark.http.capacity;
 
-import io.micrometer.core.instrument.FunctionCounter;
-import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
-import io.micrometer.core.instrument.Tags;
 import io.netty.util.concurrent.EventExecutor;
 import io.tidemark.node.service.request.Caller;
+import io.tidemark.node.service.request.LoadControl;
+import io.tidemark.node.service.request.LoadControl.Place;
+import io.tidemark.node.service.request.LoadControl.Pool;
 import io.tidemark.node.service.request.Problem;
+import io.tidemark.node.service.request.Requester;
 import io.tidemark.node.service.request.RunningRequest;
 import io.tidemark.node.service.request.Shares;
 import java.util.EnumMap;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.LongAdder;
-import java.util.function.LongSupplier;
+import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
- * Limits the requests that wait on one port. Each kind of wait has its own capacity, which the
- * tenants share. Thread-safe.
+ * One port's access to the node's {@link LoadControl}: a pool for each kind of wait, and a virtual
+ * thread for each request that blocks. Thread-safe.
  */
 public final class WaitingRequests {
-  private static final Logger LOG = LoggerFactory.getLogger(WaitingRequests.class);
-
   private static final int FORWARDED_MAX = 2_048;
   private static final int RESERVE_MAX = 64;
 
@@ -72,38 +74,16 @@ public final class WaitingRequests {
     }
   }
 
-  /** The place of one waiting request. */
-  public interface Place {
-    /** Frees the place. Call it once. */
-    void release();
-  }
-
-  private record Pool(Shares shares, LongAdder refusals) {
-    @Nullable Place tryEnter(Object holder) {
-      return shares.tryAcquire(holder, 1) ? () -> shares.release(holder, 1) : null;
-    }
-  }
-
   private final Map<Kind, Pool> pools = new EnumMap<>(Kind.class);
   private final Shares bodyBytes;
   private final Map<EventExecutor, BatchTurns> batchTurns = new ConcurrentHashMap<>();
-  private final LongSupplier nanos;
-  private final OverloadLog overloadLog;
-
-  /** Creates an instance for requests that keep no large bodies. */
-  public WaitingRequests(int blockingMax, int longPollsMax) {
-    this(blockingMax, longPollsMax, 0);
-  }
+  private final ExecutorService virtualThreads =
+      Executors.newThreadPerTaskExecutor(Thread.ofVirtual().name("http-", 0).factory());
+  private final LoadControl load;
 
   /** Creates an instance with the given {@link ClientLimits}. */
-  public WaitingRequests(int blockingMax, int longPollsMax, int bodyBytesMax) {
-    this(blockingMax, longPollsMax, bodyBytesMax, System::nanoTime);
-  }
-
-  /** Creates an instance that measures waits with the given monotonic clock. */
-  public WaitingRequests(int blockingMax, int longPollsMax, int bodyBytesMax, LongSupplier nanos) {
-    this.nanos = nanos;
-    overloadLog = new OverloadLog(nanos, LOG::warn);
+  public WaitingRequests(LoadControl load, int blockingMax, int longPollsMax, int bodyBytesMax) {
+    this.load = load;
     bodyBytes = new Shares(bodyBytesMax);
     for (Kind kind : Kind.values()) {
       int capacity =
@@ -113,7 +93,7 @@ public final class WaitingRequests {
             case FORWARDED -> FORWARDED_MAX;
             case RESERVE -> RESERVE_MAX;
           };
-      pools.put(kind, new Pool(new Shares(capacity), new LongAdder()));
+      pools.put(kind, load.pool(kind.name().toLowerCase(Locale.ROOT), capacity));
     }
   }
 
@@ -129,7 +109,7 @@ public final class WaitingRequests {
     int bytes = claim.bodyBytes();
     Holder holder = Holder.of(claim.caller());
     if (!budget.tryAcquire(holder, bytes)) {
-      shed(claim.caller(), claim.kind(), RunningRequest.LATE);
+      refuse(claim.caller(), claim.kind(), RunningRequest.LATE);
       return null;
     }
     Place place = tryEnterPool(claim);
@@ -150,7 +130,7 @@ public final class WaitingRequests {
       place = pool(Kind.RESERVE).tryEnter(claim.caller().principal());
     }
     if (place == null) {
-      shed(claim.caller(), claim.operates() ? Kind.RESERVE : claim.kind(), RunningRequest.LATE);
+      refuse(claim.caller(), claim.operates() ? Kind.RESERVE : claim.kind(), RunningRequest.LATE);
     }
     return place;
   }
@@ -162,46 +142,61 @@ public final class WaitingRequests {
         task -> {
           var _ = loop.schedule(task, 0, TimeUnit.NANOSECONDS);
         };
-    return batchTurns.computeIfAbsent(loop, _ -> new BatchTurns(this, afterSockets, nanos));
+    return batchTurns.computeIfAbsent(loop, _ -> new BatchTurns(this, afterSockets, load.ticker()));
   }
 
-  /** Counts and logs a request that the node was too busy to serve. */
-  public Problem shed(Caller caller, Kind kind, Problem why) {
-    countRefusal(kind);
-    overloadLog.shed(caller, why);
-    return why;
+  /** See {@link Pool#refuse}. */
+  public Problem refuse(Caller caller, Kind kind, Problem why) {
+    return pool(kind).refuse(caller, why);
   }
 
-  /** Counts a request that was refused by another limit on this kind of wait. */
-  public void countRefusal(Kind kind) {
-    pool(kind).refusals().increment();
+  /** Starts a request's deadline. */
+  public RunningRequest begin(Claim claim, Requester requester) {
+    return pool(claim.kind()).begin(claim.caller(), requester);
   }
 
-  /** Returns the response to a request that got no place. */
-  public Problem refusal(Kind kind) {
-    return Problem.unavailable(
-        Problem.Code.OVERLOADED,
-        "this tenant has used up its share of the %d requests that may be waiting on this node, or of the memory for their bodies; retry later, with fewer at once"
-            .formatted(pool(kind).shares().capacity()));
+  /** Runs a task that doesn't look at its request's deadline or client. */
+  public <T> CompletionStage<T> run(
+      Claim claim, Requester requester, Supplier<T> task, Function<Problem, T> refused) {
+    return run(claim, begin(claim, requester), task, refused);
+  }
+
+  /**
+   * Runs a task on a virtual thread.
+   *
+   * @param refused produces the result instead if there is no place, the request is dropped at its
+   *     start, or the node is stopping
+   * @return a stage that completes after the task's place is released
+   */
+  public <T> CompletionStage<T> run(
+      Claim claim, RunningRequest request, Supplier<T> task, Function<Problem, T> refused) {
+    Place place = tryEnter(claim);
+    if (place == null) {
+      return CompletableFuture.completedFuture(refused.apply(pool(claim.kind()).full()));
+    }
+    Supplier<T> unlessDropped =
+        () -> {
+          Problem dropped = request.refusalAtStart();
+          return dropped == null ? task.get() : refused.apply(dropped);
+        };
+    try {
+      return CompletableFuture.supplyAsync(unlessDropped, virtualThreads)
+          .whenComplete((_, _) -> place.release());
+    } catch (RejectedExecutionException e) {
+      place.release();
+      return CompletableFuture.completedFuture(refused.apply(LoadControl.STOPPING));
+    }
+  }
+
+  /** Interrupts the running tasks and rejects new ones. */
+  public void interrupt() {
+    virtualThreads.shutdownNow();
   }
 
   /** Registers the metrics of the given kinds. */
   public void bindTo(MeterRegistry registry, String protocol, Kind... kinds) {
     for (Kind kind : kinds) {
-      Pool pool = pool(kind);
-      Tags tags = Tags.of("protocol", protocol, "kind", kind.name().toLowerCase(Locale.ROOT));
-      Gauge.builder("tidemark.client.waiting.requests", pool.shares()::used)
-          .description("Requests that are waiting")
-          .tags(tags)
-          .register(registry);
-      Gauge.builder("tidemark.client.waiting.requests.max", pool.shares()::capacity)
-          .description("The limit of waiting requests")
-          .tags(tags)
-          .register(registry);
-      FunctionCounter.builder("tidemark.client.refusals", pool.refusals(), LongAdder::sum)
-          .description("Requests that were refused because too many were waiting")
-          .tags(tags)
-          .register(registry);
+      pool(kind).bindTo(registry, protocol);
     }
   }
 

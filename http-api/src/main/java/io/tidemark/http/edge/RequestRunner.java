@@ -13,6 +13,7 @@ import io.netty.channel.Channel;
 import io.tidemark.http.annotation.Cost;
 import io.tidemark.http.capacity.ClientConnection;
 import io.tidemark.http.capacity.Holder;
+import io.tidemark.http.capacity.WaitingRequests;
 import io.tidemark.http.capacity.WaitingRequests.Claim;
 import io.tidemark.http.problem.ServerLimits;
 import io.tidemark.node.service.request.Caller;
@@ -44,7 +45,7 @@ final class RequestRunner {
   private final QueryCheck queryCheck;
   private final ResponseFactory responses;
   private final Ticker ticker;
-  private final BlockingExecutor executor;
+  private final WaitingRequests waiting;
 
   RequestRunner(
       RequestIds requestIds,
@@ -52,8 +53,8 @@ final class RequestRunner {
       QueryCheck queryCheck,
       ResponseFactory responses,
       Ticker ticker,
-      BlockingExecutor executor) {
-    this.executor = executor;
+      WaitingRequests waiting) {
+    this.waiting = waiting;
     this.requestIds = requestIds;
     this.authentication = authentication;
     this.queryCheck = queryCheck;
@@ -108,8 +109,8 @@ final class RequestRunner {
             : paced;
     Work work = method == HttpMethod.GET || method == HttpMethod.HEAD ? Work.READ : Work.CHANGE;
     RunningRequest running =
-        executor.begin(claim, new Requester(work, () -> channel != null && !channel.isActive()));
-    return executor.run(
+        waiting.begin(claim, new Requester(work, () -> channel != null && !channel.isActive()));
+    return waiting.run(
         claim,
         running,
         () -> respond(exchange.withContext(exchange.context().in(running)), bounded),
@@ -142,10 +143,11 @@ final class RequestRunner {
         return response;
       }
     }
-    executor.waiting().countRefusal(claim.kind());
-    throw ProblemException.unavailable(
-        Problem.Code.OVERLOADED,
-        "this node holds too many unsent responses; retry with fewer requests at once");
+    Problem noRoom =
+        Problem.unavailable(
+            Problem.Code.OVERLOADED,
+            "this node holds too many unsent responses; retry with fewer requests at once");
+    throw new ProblemException(waiting.refuse(claim.caller(), claim.kind(), noRoom));
   }
 
   /** Runs a handler on a virtual thread once the whole body has arrived, unless it is too large. */

@@ -16,12 +16,11 @@ import io.netty.handler.codec.http.HttpUtil;
 import io.netty.handler.codec.http.LastHttpContent;
 import io.netty.util.ReferenceCountUtil;
 import io.netty.util.concurrent.Future;
-import io.tidemark.http.capacity.WaitingRequests.Kind;
-import io.tidemark.http.capacity.WaitingRequests.Place;
 import io.tidemark.http.json.JsonFields;
 import io.tidemark.http.json.MalformedJsonException;
 import io.tidemark.http.problem.HttpProblems;
 import io.tidemark.node.service.Forwarding.Target;
+import io.tidemark.node.service.request.LoadControl.Place;
 import io.tidemark.node.service.request.Problem;
 import io.tidemark.node.service.request.Result;
 import java.io.ByteArrayOutputStream;
@@ -58,9 +57,7 @@ public final class ForwardedRequest {
   private final Channel client;
   private final boolean reads;
   private final Supplier<@Nullable Place> entry;
-
-  /** Who holds this request open, if it is a long poll. */
-  private final @Nullable Object poller;
+  private final boolean polls;
 
   private final CompletableFuture<Boolean> done = new CompletableFuture<>();
 
@@ -78,29 +75,28 @@ public final class ForwardedRequest {
       Channel client,
       HttpMethod method,
       Supplier<@Nullable Place> entry,
-      @Nullable Object poller,
+      boolean polls,
       Function<Target, FullHttpRequest> message,
       ResponseSink sink) {
     this.forwarder = forwarder;
     this.client = client;
     this.reads = method.equals(HttpMethod.GET) || method.equals(HttpMethod.HEAD);
     this.entry = entry;
-    this.poller = poller;
+    this.polls = polls;
     this.message = message;
     this.sink = sink;
   }
 
   void start() {
-    if (!acquire()) {
+    place = entry.get();
+    if (place == null) {
       ended = true;
       sink.failed(Forwarder.OVERLOADED);
       return;
     }
     // A client loses nothing if a shutdown cuts off a read that is only waiting.
     Problem refusal =
-        forwarder
-            .voters()
-            .admit(reads && poller != null ? CompletableFuture.completedFuture(true) : done);
+        forwarder.voters().admit(reads && polls ? CompletableFuture.completedFuture(true) : done);
     if (refusal != null) {
       fail(refusal);
       return;
@@ -108,17 +104,6 @@ public final class ForwardedRequest {
     startNanos = client.eventLoop().ticker().nanoTime();
     var _ = client.closeFuture().addListener(clientClosed);
     chooseVoter();
-  }
-
-  private boolean acquire() {
-    Place entered = entry.get();
-    if (entered != null && poller != null && !forwarder.longPolls().tryAcquire(poller, 1)) {
-      entered.release();
-      forwarder.waiting().countRefusal(Kind.LONG_POLL);
-      return false;
-    }
-    place = entered;
-    return entered != null;
   }
 
   /** Abandons the request without telling the sink. Thread-safe. */
@@ -233,9 +218,6 @@ public final class ForwardedRequest {
     var _ = client.closeFuture().removeListener(clientClosed);
     if (place != null) {
       place.release();
-    }
-    if (poller != null) {
-      forwarder.longPolls().release(poller, 1);
     }
     done.complete(true);
   }

@@ -14,7 +14,6 @@ import io.tidemark.http.capacity.ClientConnection;
 import io.tidemark.http.capacity.WaitingRequests;
 import io.tidemark.http.capacity.WaitingRequests.Claim;
 import io.tidemark.http.capacity.WaitingRequests.Kind;
-import io.tidemark.http.capacity.WaitingRequests.Place;
 import io.tidemark.http.edge.CorsPolicy;
 import io.tidemark.http.edge.Credentials;
 import io.tidemark.http.edge.ForeignPages;
@@ -28,6 +27,7 @@ import io.tidemark.node.service.Forwarding;
 import io.tidemark.node.service.Forwarding.Target;
 import io.tidemark.node.service.request.Caller;
 import io.tidemark.node.service.request.Credential;
+import io.tidemark.node.service.request.LoadControl.Place;
 import io.tidemark.node.service.request.Problem;
 import io.tidemark.node.service.request.Shares;
 import java.net.InetAddress;
@@ -101,7 +101,7 @@ public final class Forwarder {
             client,
             head.method(),
             () -> tryEnter(client, head, polls, body.length),
-            polls ? caller(client, head) : null,
+            polls,
             target -> request(client, head, requestId, body, target),
             sink);
     client.eventLoop().execute(request::start);
@@ -149,7 +149,20 @@ public final class Forwarder {
     ClientConnection.identify(client, caller);
     Kind kind = polls ? Kind.LONG_POLL : Kind.FORWARDED;
     boolean operates = OPERATIONS.matcher(head.uri()).lookingAt();
-    return waiting.tryEnter(new Claim(caller, kind, operates, bytes), bodyBytes);
+    Place place = waiting.tryEnter(new Claim(caller, kind, operates, bytes), bodyBytes);
+    if (place == null || !polls) {
+      return place;
+    }
+    Object poller = caller(client, head);
+    if (!longPolls.tryAcquire(poller, 1)) {
+      place.release();
+      waiting.refuse(caller, kind, OVERLOADED);
+      return null;
+    }
+    return () -> {
+      place.release();
+      longPolls.release(poller, 1);
+    };
   }
 
   /** Returns the headers of a voter's response as the client gets them. */
@@ -170,15 +183,7 @@ public final class Forwarder {
     return connections.get();
   }
 
-  WaitingRequests waiting() {
-    return waiting;
-  }
-
   Shares arrivingBytes() {
     return arrivingBytes;
-  }
-
-  Shares longPolls() {
-    return longPolls;
   }
 }

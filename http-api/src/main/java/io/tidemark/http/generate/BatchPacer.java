@@ -9,6 +9,7 @@ import io.tidemark.http.capacity.WaitingRequests;
 import io.tidemark.http.capacity.WaitingRequests.Claim;
 import io.tidemark.http.capacity.WaitingRequests.Kind;
 import io.tidemark.node.service.request.Caller;
+import io.tidemark.node.service.request.LoadControl.Place;
 import io.tidemark.node.service.request.Problem;
 import org.jspecify.annotations.Nullable;
 
@@ -43,10 +44,11 @@ final class BatchPacer implements ClientConnection.Waiter {
   private @Nullable ClientConnection connection;
   private @Nullable BatchTurns turns;
   private BatchTurns.@Nullable Ticket ticket;
+  private Caller current = Caller.ANYONE;
   private boolean hasTurn;
   private Runnable proceed = () -> {};
   private long expectedBytes;
-  private WaitingRequests.@Nullable Place place;
+  private @Nullable Place place;
 
   /** How the wait of the current request has ended. */
   private @Nullable Decision afterWait;
@@ -68,6 +70,7 @@ final class BatchPacer implements ClientConnection.Waiter {
 
   /** Starts a new request. */
   void begin(Caller caller) {
+    current = caller;
     afterWait = null;
     hasTurn = false;
     if (connection != null) {
@@ -102,7 +105,7 @@ final class BatchPacer implements ClientConnection.Waiter {
       return Decision.SERVE;
     }
     if (bodyBytes > BODY_BYTES_MAX) {
-      waiting.countRefusal(Kind.BATCH);
+      waiting.refuse(caller, Kind.BATCH, NO_ROOM);
       return Decision.REFUSE;
     }
     place = waiting.tryEnter(new Claim(caller, Kind.BATCH, false));
@@ -129,7 +132,7 @@ final class BatchPacer implements ClientConnection.Waiter {
   public void resume(boolean hasRoom) {
     leaveQueue();
     if (!hasRoom) {
-      waiting.countRefusal(Kind.BATCH);
+      waiting.refuse(current, Kind.BATCH, NO_ROOM);
     }
     afterWait = hasRoom ? Decision.SERVE : Decision.REFUSE;
     proceed.run();

@@ -10,7 +10,7 @@ import io.netty.handler.codec.http2.Http2StreamChannel;
 import io.tidemark.http.capacity.ClientConnection;
 import io.tidemark.http.capacity.HttpAccounting;
 import io.tidemark.http.capacity.PipelineDepthLimit;
-import io.tidemark.http.edge.BlockingExecutor;
+import io.tidemark.http.capacity.WaitingRequests;
 import io.tidemark.http.edge.CorsPolicy;
 import io.tidemark.http.edge.MalformedBodyHandler;
 import io.tidemark.http.edge.MalformedHeadHandler;
@@ -62,7 +62,7 @@ public final class GenerateRoute implements NettyServerCustomizer {
       BooleanSupplier leads,
       RequestContexts contexts,
       RequestIds requestIds,
-      BlockingExecutor executor,
+      WaitingRequests waiting,
       CorsPolicy crossOrigin,
       RequestMeters meters,
       InstantSource wall,
@@ -70,7 +70,7 @@ public final class GenerateRoute implements NettyServerCustomizer {
       @Nullable Forwarder forwarder) {
     this(
         new GenerateService(
-            issuing, leads, contexts, requestIds, executor, crossOrigin, meters, forwarder),
+            issuing, leads, contexts, requestIds, waiting, crossOrigin, meters, forwarder),
         new DateHeader(wall),
         ticker,
         null);

@@ -9,8 +9,8 @@ import io.netty.handler.codec.http.HttpHeaders;
 import io.netty.util.AsciiString;
 import io.netty.util.concurrent.FastThreadLocal;
 import io.tidemark.core.value.TenantId;
+import io.tidemark.http.capacity.WaitingRequests;
 import io.tidemark.http.capacity.WaitingRequests.Claim;
-import io.tidemark.http.edge.BlockingExecutor;
 import io.tidemark.http.edge.CorsPolicy;
 import io.tidemark.http.edge.ErrorHandler;
 import io.tidemark.http.edge.IdempotencyKey;
@@ -68,7 +68,7 @@ final class GenerateService {
   private final BooleanSupplier leads;
   private final RequestContexts contexts;
   private final RequestIds requestIds;
-  private final BlockingExecutor executor;
+  private final WaitingRequests waiting;
   private final CorsPolicy crossOrigin;
   private final RequestMeters meters;
   private final @Nullable Forwarder forwarder;
@@ -86,7 +86,7 @@ final class GenerateService {
       BooleanSupplier leads,
       RequestContexts contexts,
       RequestIds requestIds,
-      BlockingExecutor executor,
+      WaitingRequests waiting,
       CorsPolicy crossOrigin,
       RequestMeters meters,
       @Nullable Forwarder forwarder) {
@@ -95,14 +95,14 @@ final class GenerateService {
     this.leads = leads;
     this.contexts = contexts;
     this.requestIds = requestIds;
-    this.executor = executor;
+    this.waiting = waiting;
     this.crossOrigin = crossOrigin;
     this.meters = meters;
   }
 
   /** Returns a pacer for one connection or stream. */
   BatchPacer pacer() {
-    return new BatchPacer(executor.waiting());
+    return new BatchPacer(waiting);
   }
 
   /** Returns null on a voter. */
@@ -246,12 +246,12 @@ final class GenerateService {
       Channel channel, RequestEnvelope envelope, IssueRequest request) {
     Claim claim = Claim.blocking(envelope.context().caller());
     RunningRequest running =
-        executor.begin(claim, new Requester(Work.CHANGE, () -> !channel.isActive()));
+        waiting.begin(claim, new Requester(Work.CHANGE, () -> !channel.isActive()));
     try {
       return issuing.issue(
           request.in(running),
           task ->
-              executor
+              waiting
                   .<Result<IssuedIds>>run(
                       claim, running, () -> logged(envelope, task), Result::failure)
                   .toCompletableFuture());

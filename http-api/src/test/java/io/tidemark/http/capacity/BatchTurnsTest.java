@@ -5,6 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.tidemark.core.value.TenantId;
+import io.tidemark.node.config.NodeLimits;
+import io.tidemark.node.service.request.LoadControl;
 import io.tidemark.node.service.request.RequestContext;
 import io.tidemark.node.service.request.Turns;
 import java.time.Duration;
@@ -21,7 +23,10 @@ final class BatchTurnsTest {
   private final List<String> resumed = new ArrayList<>();
   private long nanos;
   private final BatchTurns turns =
-      new BatchTurns(new WaitingRequests(8, 0), afterSockets::add, () -> nanos);
+      new BatchTurns(
+          new WaitingRequests(new LoadControl(NodeLimits.DEFAULT, System::nanoTime), 8, 0, 0),
+          afterSockets::add,
+          () -> nanos);
 
   private void pass(Duration time) {
     nanos += time.toNanos();

@@ -7,11 +7,14 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import io.tidemark.core.value.TenantId;
 import io.tidemark.http.capacity.WaitingRequests.Claim;
 import io.tidemark.http.capacity.WaitingRequests.Kind;
+import io.tidemark.node.config.NodeLimits;
+import io.tidemark.node.service.request.LoadControl;
 import io.tidemark.node.service.request.RequestContext;
 import org.junit.jupiter.api.Test;
 
 final class WaitingRequestsTest {
-  private final WaitingRequests waiting = new WaitingRequests(9, 9, 9 << 20);
+  private final WaitingRequests waiting =
+      new WaitingRequests(new LoadControl(NodeLimits.DEFAULT, System::nanoTime), 9, 9, 9 << 20);
 
   private static Claim operation(String principal) {
     return new Claim(
@@ -32,7 +35,7 @@ final class WaitingRequestsTest {
   void bodiesStayChargedUntilTheirRequestsEnd() {
     Claim loud = Claim.blocking(RequestContext.ofNode(new TenantId("loud")).caller());
     Claim quiet = Claim.blocking(RequestContext.ofNode(new TenantId("quiet")).caller());
-    WaitingRequests.Place running = waiting.tryEnter(loud.withBody(8 << 20));
+    LoadControl.Place running = waiting.tryEnter(loud.withBody(8 << 20));
     assertNotNull(running);
     assertNull(waiting.tryEnter(loud.withBody(1 << 20)));
     assertNotNull(waiting.tryEnter(quiet.withBody(1 << 20)));

@@ -9,6 +9,8 @@ import io.micronaut.http.HttpResponse;
 import io.micronaut.http.simple.SimpleHttpRequest;
 import io.tidemark.http.capacity.WaitingRequests;
 import io.tidemark.http.openapi.QueryParameters;
+import io.tidemark.node.config.NodeLimits;
+import io.tidemark.node.service.request.LoadControl;
 import java.nio.charset.StandardCharsets;
 import java.util.random.RandomGenerator;
 import org.junit.jupiter.api.Test;
@@ -17,7 +19,8 @@ final class RequestRunnerTest {
 
   @Test
   void aRequestAfterTheInterruptIsRefusedBecauseTheNodeIsStopping() throws Exception {
-    BlockingExecutor waitingCalls = new BlockingExecutor(new WaitingRequests(1, 1));
+    WaitingRequests waitingCalls =
+        new WaitingRequests(new LoadControl(NodeLimits.DEFAULT, System::nanoTime), 1, 1, 0);
     RequestRunner exchanges =
         new RequestRunner(
             new RequestIds(RandomGenerator.of("L64X128MixRandom")),

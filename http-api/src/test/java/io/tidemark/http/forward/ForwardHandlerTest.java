@@ -24,7 +24,9 @@ import io.tidemark.http.edge.FakeAdmission;
 import io.tidemark.http.edge.RequestIds;
 import io.tidemark.http.edge.TrustedProxies;
 import io.tidemark.http.problem.ServerLimits;
+import io.tidemark.node.config.NodeLimits;
 import io.tidemark.node.service.Forwarding;
+import io.tidemark.node.service.request.LoadControl;
 import io.tidemark.node.service.request.Problem;
 import io.tidemark.node.service.request.Result;
 import java.util.ArrayList;
@@ -64,7 +66,7 @@ final class ForwardHandlerTest {
           },
           CorsPolicy.NONE,
           admission,
-          new WaitingRequests(18, 18),
+          new WaitingRequests(new LoadControl(NodeLimits.DEFAULT, System::nanoTime), 18, 18, 0),
           TrustedProxies.NONE);
 
   /** Returns a connection that has sent a part of a body. */

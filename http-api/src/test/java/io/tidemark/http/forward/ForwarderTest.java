@@ -24,9 +24,11 @@ import io.tidemark.http.edge.CorsPolicy;
 import io.tidemark.http.edge.FakeAdmission;
 import io.tidemark.http.edge.TrustedProxies;
 import io.tidemark.node.config.Network;
+import io.tidemark.node.config.NodeLimits;
 import io.tidemark.node.service.Forwarding;
 import io.tidemark.node.service.Forwarding.Target;
 import io.tidemark.node.service.ForwardingKey;
+import io.tidemark.node.service.request.LoadControl;
 import io.tidemark.node.service.request.Problem;
 import io.tidemark.node.service.request.Result;
 import java.io.IOException;
@@ -138,7 +140,7 @@ final class ForwarderTest {
             voters,
             CorsPolicy.NONE,
             new FakeAdmission(),
-            new WaitingRequests(18, 18),
+            new WaitingRequests(new LoadControl(NodeLimits.DEFAULT, System::nanoTime), 18, 18, 0),
             proxies)
         .send(
             client,

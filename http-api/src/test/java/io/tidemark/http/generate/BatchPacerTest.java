@@ -9,7 +9,9 @@ import io.tidemark.http.capacity.ClientConnections;
 import io.tidemark.http.capacity.ClientLimits;
 import io.tidemark.http.capacity.WaitingRequests;
 import io.tidemark.http.generate.BatchPacer.Decision;
+import io.tidemark.node.config.NodeLimits;
 import io.tidemark.node.service.request.Caller;
+import io.tidemark.node.service.request.LoadControl;
 import io.tidemark.node.service.request.Turns;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -23,7 +25,9 @@ final class BatchPacerTest {
   private final EmbeddedChannel channel = new EmbeddedChannel();
   private final List<Decision> resumed = new ArrayList<>();
   private long nanos;
-  private final BatchPacer pacer = new BatchPacer(new WaitingRequests(8, 0, 0, () -> nanos));
+  private final BatchPacer pacer =
+      new BatchPacer(
+          new WaitingRequests(new LoadControl(NodeLimits.DEFAULT, () -> nanos), 8, 0, 0));
 
   private Decision decide() {
     return pacer.decide(Caller.ANYONE, 10_000, 0);

@@ -31,18 +31,19 @@ import io.netty.handler.timeout.IdleStateEvent;
 import io.netty.handler.timeout.IdleStateHandler;
 import io.netty.util.ReferenceCountUtil;
 import io.tidemark.http.capacity.WaitingRequests;
-import io.tidemark.http.edge.BlockingExecutor;
 import io.tidemark.http.edge.CorsPolicy;
 import io.tidemark.http.edge.FakeAdmission;
 import io.tidemark.http.edge.MalformedBodyHandler;
 import io.tidemark.http.edge.MalformedHeadHandler;
 import io.tidemark.http.edge.RequestContexts;
 import io.tidemark.http.edge.RequestIds;
+import io.tidemark.node.config.NodeLimits;
 import io.tidemark.node.service.IdIssuing;
 import io.tidemark.node.service.IdIssuing.BlockingRunner;
 import io.tidemark.node.service.IdText;
 import io.tidemark.node.service.IssueRequest;
 import io.tidemark.node.service.IssuedIds;
+import io.tidemark.node.service.request.LoadControl;
 import io.tidemark.node.service.request.Result;
 import java.nio.charset.StandardCharsets;
 import java.time.InstantSource;
@@ -80,7 +81,8 @@ final class GenerateHandlerTest {
                   () -> true,
                   new RequestContexts(new FakeAdmission()),
                   new RequestIds(RandomGenerator.of("L64X128MixRandom")),
-                  new BlockingExecutor(new WaitingRequests(1, 1)),
+                  new WaitingRequests(
+                      new LoadControl(NodeLimits.DEFAULT, System::nanoTime), 1, 1, 0),
                   CorsPolicy.NONE,
                   meters,
                   null),
@@ -197,7 +199,7 @@ final class GenerateHandlerTest {
                 () -> true,
                 new RequestContexts(new FakeAdmission()),
                 new RequestIds(RandomGenerator.of("L64X128MixRandom")),
-                new BlockingExecutor(new WaitingRequests(1, 1)),
+                new WaitingRequests(new LoadControl(NodeLimits.DEFAULT, System::nanoTime), 1, 1, 0),
                 CorsPolicy.NONE,
                 new RequestMeters(new SimpleMeterRegistry()),
                 InstantSource.system(),

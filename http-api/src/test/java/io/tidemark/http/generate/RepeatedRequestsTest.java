@@ -20,15 +20,16 @@ import io.netty.handler.codec.http.HttpServerCodec;
 import io.netty.handler.codec.http.HttpVersion;
 import io.netty.util.ReferenceCountUtil;
 import io.tidemark.http.capacity.WaitingRequests;
-import io.tidemark.http.edge.BlockingExecutor;
 import io.tidemark.http.edge.CorsPolicy;
 import io.tidemark.http.edge.FakeAdmission;
 import io.tidemark.http.edge.RequestContexts;
 import io.tidemark.http.edge.RequestIds;
+import io.tidemark.node.config.NodeLimits;
 import io.tidemark.node.service.IdIssuing;
 import io.tidemark.node.service.IdText;
 import io.tidemark.node.service.IssueRequest;
 import io.tidemark.node.service.IssuedIds;
+import io.tidemark.node.service.request.LoadControl;
 import io.tidemark.node.service.request.Problem;
 import io.tidemark.node.service.request.Result;
 import java.nio.charset.StandardCharsets;
@@ -118,7 +119,7 @@ final class RepeatedRequestsTest {
               () -> true,
               contexts,
               new RequestIds(RandomGenerator.of("L64X128MixRandom")),
-              new BlockingExecutor(new WaitingRequests(1, 1)),
+              new WaitingRequests(new LoadControl(NodeLimits.DEFAULT, System::nanoTime), 1, 1, 0),
               CorsPolicy.NONE,
               new RequestMeters(new SimpleMeterRegistry()),
               null);

@@ -3,8 +3,6 @@ package io.tidemark.node.issue;
 import io.tidemark.core.value.NamespaceKey;
 import io.tidemark.core.value.NamespaceName;
 import io.tidemark.core.value.TenantId;
-import io.tidemark.node.config.Limit;
-import io.tidemark.node.config.NodeLimits;
 import io.tidemark.node.log.LeaderTracker;
 import io.tidemark.node.log.QuorumRead;
 import io.tidemark.node.log.ReplicatedLog;
@@ -14,13 +12,11 @@ import io.tidemark.node.service.IdText;
 import io.tidemark.node.service.IssueRequest;
 import io.tidemark.node.service.IssueRequest.Source;
 import io.tidemark.node.service.IssuedIds;
+import io.tidemark.node.service.request.LoadControl;
 import io.tidemark.node.service.request.Problem;
 import io.tidemark.node.service.request.Result;
-import io.tidemark.node.service.request.Shares;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.concurrent.Semaphore;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -31,11 +27,9 @@ import org.jspecify.annotations.Nullable;
  */
 public final class IssuingService implements IdIssuing {
 
-  private final NodeLimits limits;
   private final LeaderTracker leaderTracker;
   private final QuorumRead quorumRead;
-  private final Semaphore waiters;
-  private final Shares tenantShares;
+  private final LoadControl.Pool waiters;
 
   /** Ordered by deadline, because all requests have the same timeout. */
   private final ConcurrentLinkedQueue<Joined> joined = new ConcurrentLinkedQueue<>();
@@ -53,12 +47,10 @@ public final class IssuingService implements IdIssuing {
   private record Joined(CompletableFuture<@Nullable Consumer<IdText>> ids, long deadlineNanos) {}
 
   /** Creates the service in the closed state, because the process is not registered yet. */
-  public IssuingService(NodeLimits limits, LeaderTracker leaderTracker, ReplicatedLog log) {
-    this.limits = limits;
+  public IssuingService(LoadControl load, LeaderTracker leaderTracker, ReplicatedLog log) {
     this.leaderTracker = leaderTracker;
     this.quorumRead = new QuorumRead(log, leaderTracker);
-    this.waiters = new Semaphore(limits.getInt(Limit.WAITERS_MAX));
-    this.tenantShares = new Shares(limits.getInt(Limit.WAITERS_MAX));
+    this.waiters = load.ids();
   }
 
   /** Starts accepting requests, once the process is registered. */
@@ -77,17 +69,12 @@ public final class IssuingService implements IdIssuing {
    * @return false on timeout
    */
   public boolean awaitIdle(long millis) throws InterruptedException {
-    boolean idle =
-        waiters.tryAcquire(limits.getInt(Limit.WAITERS_MAX), millis, TimeUnit.MILLISECONDS);
-    if (idle) {
-      waiters.release(limits.getInt(Limit.WAITERS_MAX));
-    }
-    return idle;
+    return waiters.shares().awaitUnused(millis);
   }
 
   /** Returns how many requests are waiting. */
   int waiting() {
-    return limits.getInt(Limit.WAITERS_MAX) - waiters.availablePermits();
+    return waiters.shares().used();
   }
 
   @Override
@@ -100,30 +87,27 @@ public final class IssuingService implements IdIssuing {
 
   @Override
   public CompletableFuture<Result<IssuedIds>> issue(IssueRequest request, BlockingRunner blocking) {
-    if (!(state instanceof Open(var freshIds)) || !waiters.tryAcquire()) {
-      // Read again: awaitIdle takes all permits once the service is closed.
-      Problem why = refusal();
-      return failed(why != null ? why : overloaded());
-    }
-    TenantId tenant = request.tenant();
-    if (!tenantShares.tryAcquire(tenant, 1)) {
-      waiters.release();
-      return failed(overloaded());
+    return switch (state) {
+      case Open(var freshIds) -> admit(freshIds, request, blocking);
+      case Closed(var why) -> failed(why);
+    };
+  }
+
+  private CompletableFuture<Result<IssuedIds>> admit(
+      FreshIds freshIds, IssueRequest request, BlockingRunner blocking) {
+    LoadControl.Place place = waiters.tryEnter(request.tenant());
+    if (place == null) {
+      return failed(waiters.refuse(request.context().caller(), waiters.full()));
     }
     CompletableFuture<Result<IssuedIds>> issued = null;
     try {
       issued = route(freshIds, request, blocking);
-      return issued.whenComplete((_, _) -> release(tenant));
+      return issued.whenComplete((_, _) -> place.release());
     } finally {
       if (issued == null) {
-        release(tenant);
+        place.release();
       }
     }
-  }
-
-  private void release(TenantId tenant) {
-    tenantShares.release(tenant, 1);
-    waiters.release();
   }
 
   private CompletableFuture<Result<IssuedIds>> route(
@@ -194,13 +178,6 @@ public final class IssuingService implements IdIssuing {
         Problem.Code.NAMESPACE_NOT_FOUND,
         "namespace %s does not exist in tenant %s; create it with PUT /v1/namespaces/%s"
             .formatted(name, tenant, name));
-  }
-
-  private Problem overloaded() {
-    return Problem.unavailable(
-        Problem.Code.OVERLOADED,
-        "this tenant has used up its share of the %d requests that may be waiting on this node"
-            .formatted(limits.getInt(Limit.WAITERS_MAX)));
   }
 
   private @Nullable Problem refusal() {

@@ -118,7 +118,7 @@ final class RoundTripsTest {
     compensations =
         new GuardedCompensations(new CompensationService(commands, state), unguarded, admission);
     documents = new DocumentService(commands, state, node.context.printing());
-    IssuingService ids = new IssuingService(node.limits, node.leaderTracker, log);
+    IssuingService ids = new IssuingService(node.load, node.leaderTracker, log);
     ids.open(new IdGenerators(node.context, node::live, node.clock.millis()));
     issuing = new DocumentIssuing(ids, state, node.context.printing());
     VoterClocks clocks =

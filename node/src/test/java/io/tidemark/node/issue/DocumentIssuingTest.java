@@ -62,7 +62,7 @@ final class DocumentIssuingTest {
 
   private final TestingNode node = new TestingNode();
   private final IssuingService issuing =
-      new IssuingService(node.limits, node.leaderTracker, node.log);
+      new IssuingService(node.load, node.leaderTracker, node.log);
   private final TransactionService transactions =
       new TransactionService(
           new ClientCommands(node.proposer, node.leaderTracker),

@@ -52,7 +52,7 @@ final class IssuingRulesTest {
           key -> node.log.store().read(view -> IssuingRules.find(view, key)).orElse(null),
           TestingClock.START_MILLIS);
   private final IssuingService service =
-      new IssuingService(node.limits, node.leaderTracker, node.log);
+      new IssuingService(node.load, node.leaderTracker, node.log);
 
   @BeforeEach
   void createTenant() {

@@ -35,6 +35,7 @@ import io.tidemark.node.service.Idempotency;
 import io.tidemark.node.service.IssueRequest;
 import io.tidemark.node.service.IssueRequest.Source;
 import io.tidemark.node.service.IssuedIds;
+import io.tidemark.node.service.request.LoadControl;
 import io.tidemark.node.service.request.Problem;
 import io.tidemark.node.service.request.RequestContext;
 import io.tidemark.node.service.request.Requester;
@@ -80,7 +81,8 @@ final class IssuingServiceTest {
 
   private final IdGenerators generators =
       new IdGenerators(node.context, applied::get, TestingClock.START_MILLIS);
-  private final IssuingService service = new IssuingService(limits(), node.leaderTracker, node.log);
+  private final IssuingService service =
+      new IssuingService(new LoadControl(limits(), () -> 0), node.leaderTracker, node.log);
 
   private static NodeLimits limits() {
     return new NodeLimits(Map.of(Limit.WAITERS_MAX, (long) WAITERS_MAX));
@@ -436,7 +438,8 @@ final class IssuingServiceTest {
     putPrinting("A-{seq}");
     catchUp("orders");
     putPrinting("B-{seq}");
-    IssuingService ahead = new IssuingService(limits(), node.leaderTracker, node.log);
+    IssuingService ahead =
+        new IssuingService(new LoadControl(limits(), () -> 0), node.leaderTracker, node.log);
     ahead.open(new IdGenerators(node.context, node::live, TestingClock.START_MILLIS));
     return ahead;
   }

@@ -36,7 +36,7 @@ final class SeriesWarningThreadTest {
   private volatile CountDownLatch disk = new CountDownLatch(0);
 
   SeriesWarningThreadTest() {
-    IssuingService issuing = new IssuingService(node.limits, node.leaderTracker, node.log);
+    IssuingService issuing = new IssuingService(node.load, node.leaderTracker, node.log);
     issuing.open(new IdGenerators(node.context, node::live, TestingClock.START_MILLIS));
     ClusterState state = new ClusterState(this::read, node.log, node.leaderTracker);
     documents = new DocumentIssuing(issuing, state, node.context.printing());

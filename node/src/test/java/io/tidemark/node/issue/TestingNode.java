@@ -47,6 +47,7 @@ import io.tidemark.node.log.TenantShares;
 import io.tidemark.node.log.TestCommands;
 import io.tidemark.node.log.TestingClock;
 import io.tidemark.node.log.TestingTicker;
+import io.tidemark.node.service.request.LoadControl;
 import io.tidemark.node.service.request.Problem;
 import io.tidemark.node.service.request.ProblemException;
 import io.tidemark.node.service.request.RequestContext;
@@ -82,6 +83,7 @@ public final class TestingNode {
   public final RecordedFaults faults = new RecordedFaults();
   public final CountedMetrics metrics = new CountedMetrics();
   public final NodeLimits limits = NodeLimits.DEFAULT;
+  public final LoadControl load = new LoadControl(limits, System::nanoTime);
   public final LeaderTracker leaderTracker;
   public final ClusterState state;
   public final Proposer proposer;

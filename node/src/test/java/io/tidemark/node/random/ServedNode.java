@@ -68,6 +68,7 @@ import io.tidemark.node.register.transaction.TransactionService;
 import io.tidemark.node.service.IdIssuing;
 import io.tidemark.node.service.IssueRequest;
 import io.tidemark.node.service.IssuedIds;
+import io.tidemark.node.service.request.LoadControl;
 import io.tidemark.node.service.request.Problem;
 import io.tidemark.node.service.request.Result;
 import io.tidemark.node.support.Ticker;
@@ -167,7 +168,7 @@ final class ServedNode {
             context,
             key -> log.read(view -> IssuingRules.find(view, key)).orElse(null),
             cluster.replicatedTimeMillis());
-    issuing = new IssuingService(LIMITS, leader, log);
+    issuing = new IssuingService(new LoadControl(LIMITS, () -> 0), leader, log);
     issuing.open(generators);
 
     namespaces = new NamespaceService(commands, peers, state, on.scans(), LIMITS, clock, printing);

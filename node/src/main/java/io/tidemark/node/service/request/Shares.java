@@ -2,6 +2,7 @@ package io.tidemark.node.service.request;
 
 import java.util.HashMap;
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
 
 /**
  * A capacity of which no single holder can take all. Thread-safe.
@@ -51,6 +52,18 @@ public final class Shares {
   public synchronized void release(Object holder, int amount) {
     held.computeIfPresent(holder, (_, own) -> own == amount ? null : own - amount);
     used -= amount;
+    if (used == 0) {
+      notifyAll();
+    }
+  }
+
+  /** Waits until everything is released, and returns false on timeout. */
+  public synchronized boolean awaitUnused(long millis) throws InterruptedException {
+    long endNanos = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(millis);
+    while (used > 0 && endNanos - System.nanoTime() > 0) {
+      TimeUnit.NANOSECONDS.timedWait(this, endNanos - System.nanoTime());
+    }
+    return used == 0;
   }
 
   public synchronized int used() {

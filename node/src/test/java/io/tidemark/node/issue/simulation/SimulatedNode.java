@@ -33,6 +33,7 @@ import io.tidemark.node.log.TestCommands;
 import io.tidemark.node.service.IdText;
 import io.tidemark.node.service.IssueRequest;
 import io.tidemark.node.service.IssuedIds;
+import io.tidemark.node.service.request.LoadControl;
 import io.tidemark.node.service.request.Problem;
 import io.tidemark.node.service.request.RequestContext;
 import io.tidemark.node.service.request.Result;
@@ -87,7 +88,7 @@ final class SimulatedNode implements AppliedState {
     this.leaderTracker = new LeaderTracker(log, world.limits, process);
     QuorumRead read = new QuorumRead(log, leaderTracker);
     this.confirmation = new Confirmation(read::confirm, process, World.HOLD_MILLIS, process);
-    this.service = new IssuingService(world.limits, leaderTracker, log);
+    this.service = new IssuingService(new LoadControl(world.limits, () -> 0), leaderTracker, log);
   }
 
   /** Starts a new process on a member. */

@@ -61,7 +61,7 @@ final class OwnershipTest {
   private final IdGenerators generators =
       new IdGenerators(node.context, node::live, TestingClock.START_MILLIS);
   private final IssuingService issuing =
-      new IssuingService(node.limits, node.leaderTracker, node.log);
+      new IssuingService(node.load, node.leaderTracker, node.log);
   private final DecodingService decoding = new DecodingService(node.state, node.context.printing());
 
   private final TransactionService transactions =

@@ -67,7 +67,7 @@ final class IssuingMetersTest {
   @Test
   void onlyFailuresOfTheServerCountAsErrors() {
     TestingNode node = new TestingNode();
-    IssuingService service = new IssuingService(node.limits, node.leaderTracker, node.log);
+    IssuingService service = new IssuingService(node.load, node.leaderTracker, node.log);
     IdIssuing metered = new MeteredIssuing(service, meters);
     IssueRequest request =
         new IssueRequest(

@@ -91,7 +91,7 @@ final class SearchServiceTest {
         }
       };
   private final IssuingService issuing =
-      new IssuingService(node.limits, node.leaderTracker, node.log);
+      new IssuingService(node.load, node.leaderTracker, node.log);
   private final ClientCommands commands = new ClientCommands(node.proposer, node.leaderTracker);
   private final DocumentService documents =
       new DocumentService(commands, node.state, node.context.printing());

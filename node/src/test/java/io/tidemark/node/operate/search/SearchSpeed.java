@@ -67,7 +67,7 @@ final class SearchSpeed {
   @Test
   void measure(@TempDir Path directory) throws IOException {
     TestingNode node = new TestingNode();
-    IssuingService issuing = new IssuingService(node.limits, node.leaderTracker, node.log);
+    IssuingService issuing = new IssuingService(node.load, node.leaderTracker, node.log);
     issuing.open(new IdGenerators(node.context, node::live, TestingClock.START_MILLIS));
     node.put(
         "books",

@@ -71,7 +71,7 @@ final class YearEndTest {
   private final ClientCommands commands = new ClientCommands(node.proposer, node.leaderTracker);
   private final SequencePrinting printing = node.context.printing();
   private final IssuingService issuing =
-      new IssuingService(node.limits, node.leaderTracker, node.log);
+      new IssuingService(node.load, node.leaderTracker, node.log);
   @AutoClose private final ScanThread scans = new ScanThread();
   private final GapService gaps = new GapService(commands, node.state, scans, printing);
   private final ImportService imports =

@@ -1,13 +1,10 @@
-package io.tidemark.http.capacity;
+package io.tidemark.node.service.request;
 
-import io.tidemark.node.service.request.Caller;
-import io.tidemark.node.service.request.Problem;
-import io.tidemark.node.service.request.RunningRequest;
 import java.time.Duration;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
-/** Warns that a port sheds requests, at most once a minute. Thread-safe. */
+/** Warns that a node sheds requests, at most once a minute. Thread-safe. */
 final class OverloadLog {
   static final Duration PERIOD = Duration.ofMinutes(1);
 

@@ -1,13 +1,9 @@
-package io.tidemark.http.capacity;
+package io.tidemark.node.service.request;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertLinesMatch;
 
 import io.tidemark.core.value.TenantId;
-import io.tidemark.node.service.request.Caller;
-import io.tidemark.node.service.request.Problem;
-import io.tidemark.node.service.request.RequestContext;
-import io.tidemark.node.service.request.RunningRequest;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
