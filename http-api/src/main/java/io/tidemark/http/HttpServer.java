@@ -36,6 +36,7 @@ import io.tidemark.node.config.HostPort;
 import io.tidemark.node.operate.meter.CertificateMeters;
 import io.tidemark.node.service.Admission;
 import io.tidemark.node.service.Forwarding;
+import io.tidemark.node.service.request.LoadControl;
 import io.tidemark.node.support.Ticker;
 import io.tidemark.node.support.certificate.TlsFiles;
 import java.io.IOException;
@@ -160,6 +161,7 @@ public final class HttpServer {
             content.limits().longPollsMax(),
             content.limits().bodyBytesMax());
     waiting.bindTo(content.registry(), "http", WaitingRequests.Kind.values());
+    context.registerSingleton(LoadControl.class, content.node().load());
     context.registerSingleton(WaitingRequests.class, waiting);
     context.registerSingleton(TrustedProxies.class, content.proxies());
     context.registerSingleton(CorsPolicy.class, crossOrigin);

@@ -2,7 +2,10 @@ package io.tidemark.http.edge;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.tidemark.node.config.NodeLimits;
+import io.tidemark.node.service.request.LoadControl;
 import io.tidemark.node.service.request.ProblemException;
+import io.tidemark.node.service.request.RequestContext;
 import io.tidemark.node.service.request.Requester;
 import io.tidemark.node.service.request.Requester.Work;
 import io.tidemark.node.service.request.RunningRequest;
@@ -20,7 +23,9 @@ final class AbandonedUploadsTest {
 
   private final AtomicBoolean left = new AtomicBoolean();
   private final AtomicLong nanos = new AtomicLong();
-  @AutoClose private final Uploads uploads = new Uploads(nanos::get);
+
+  @AutoClose
+  private final Uploads uploads = new Uploads(new LoadControl(NodeLimits.DEFAULT, nanos::get));
 
   private void leave() {
     left.set(true);
@@ -39,7 +44,7 @@ final class AbandonedUploadsTest {
             new Requester(Work.CHANGE, left::get), new Turns(), nanos::get, why -> why);
     beforeJob.run();
     try {
-      return uploads.runOnThread(request, new byte[0], work, job);
+      return uploads.runOnThread(RequestContext.ofNode().in(request), new byte[0], work, job);
     } catch (ProblemException e) {
       return e.problem().detail();
     }

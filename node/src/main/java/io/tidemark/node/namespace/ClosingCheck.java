@@ -14,8 +14,8 @@ import io.tidemark.core.transaction.TransactionRecord;
 import io.tidemark.core.value.NamespaceKey;
 import io.tidemark.core.value.NamespaceName;
 import io.tidemark.node.log.ClusterState;
-import io.tidemark.node.log.ScanThread;
 import io.tidemark.node.service.request.Caller;
+import io.tidemark.node.service.request.JobThread;
 import io.tidemark.node.service.request.Problem;
 import io.tidemark.node.service.request.ProblemException;
 import io.tidemark.node.service.request.RequestContext;
@@ -27,7 +27,7 @@ import java.util.List;
 import java.util.Objects;
 
 /** Prepares the closing of books with what the core lacks: time zone data, and time for a scan. */
-record ClosingCheck(ClusterState state, ScanThread scans) {
+record ClosingCheck(ClusterState state, JobThread scans) {
   /** How many transactions a refusal names. */
   private static final int NAMED_MAX = 10;
 

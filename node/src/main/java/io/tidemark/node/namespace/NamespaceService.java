@@ -23,10 +23,10 @@ import io.tidemark.node.issue.StoredNamespaces;
 import io.tidemark.node.issue.support.SequencePrinting;
 import io.tidemark.node.log.ClientCommands;
 import io.tidemark.node.log.ClusterState;
-import io.tidemark.node.log.ScanThread;
 import io.tidemark.node.service.DocumentDate;
 import io.tidemark.node.service.IssueRequest;
 import io.tidemark.node.service.request.Caller;
+import io.tidemark.node.service.request.JobThread;
 import io.tidemark.node.service.request.Problem;
 import io.tidemark.node.service.request.ProblemException;
 import io.tidemark.node.service.request.RequestContext;
@@ -60,7 +60,7 @@ public final class NamespaceService {
   private final ClientCommands commands;
   private final Peers peers;
   private final ClusterState state;
-  private final ScanThread scans;
+  private final JobThread scans;
   private final NodeLimits limits;
   private final InstantSource wall;
   private final SequenceForecast outlook;
@@ -71,7 +71,7 @@ public final class NamespaceService {
       ClientCommands commands,
       Peers peers,
       ClusterState state,
-      ScanThread scans,
+      JobThread scans,
       NodeLimits limits,
       InstantSource wall,
       SequencePrinting printing) {

@@ -7,7 +7,6 @@ import io.tidemark.core.namespace.RefHold;
 import io.tidemark.core.state.HistoryLimits;
 import io.tidemark.core.state.View;
 import io.tidemark.core.value.NamespaceKey;
-import io.tidemark.node.log.ScanThread;
 import io.tidemark.node.log.StateReader;
 import io.tidemark.node.namespace.NamespaceService;
 import io.tidemark.node.namespace.RuleFix;
@@ -16,6 +15,7 @@ import io.tidemark.node.operate.StateReport.Cause;
 import io.tidemark.node.operate.StateReport.Risk;
 import io.tidemark.node.register.compensation.FailingCalls;
 import io.tidemark.node.register.compensation.FailingCalls.FailingCall;
+import io.tidemark.node.service.request.JobThread;
 import io.tidemark.node.service.request.ProblemException;
 import java.time.Duration;
 import java.time.Instant;
@@ -53,7 +53,7 @@ public final class StateSurvey {
   private static final Duration LAYOUT_NOTICE = Duration.ofDays(365);
 
   private final StateReader state;
-  private final ScanThread scans;
+  private final JobThread scans;
   private final SequenceForecast forecast;
   private final InstantSource wall;
   private final LongSupplier nanos;
@@ -65,7 +65,7 @@ public final class StateSurvey {
 
   public StateSurvey(
       StateReader state,
-      ScanThread scans,
+      JobThread scans,
       SequenceForecast forecast,
       InstantSource wall,
       LongSupplier nanos) {

@@ -8,11 +8,11 @@ import io.tidemark.core.state.ReadableTable;
 import io.tidemark.core.state.TableId;
 import io.tidemark.core.value.NamespaceKey;
 import io.tidemark.core.value.TenantId;
-import io.tidemark.node.log.ScanThread;
 import io.tidemark.node.log.StateReader;
 import io.tidemark.node.operate.TenantReport.KeyExpiry;
 import io.tidemark.node.operate.TenantReport.Quota;
 import io.tidemark.node.operate.TenantReport.QuotaUse;
+import io.tidemark.node.service.request.JobThread;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -24,7 +24,7 @@ import java.util.function.BiPredicate;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** One pass over the tenants and API keys, in many short reads. Runs on the {@link ScanThread}. */
+/** One pass over the tenants and API keys, in many short reads. Runs on the {@link JobThread}. */
 final class TenantScan {
 
   private static final int ROWS_PER_READ = 1_000;
@@ -34,19 +34,19 @@ final class TenantScan {
   private static final long TEMPORARY_KEY_MILLIS_MAX = TimeUnit.HOURS.toMillis(25);
 
   private final StateReader state;
-  private final ScanThread scans;
+  private final JobThread scans;
   private final long nowMillis;
   private final List<QuotaUse> quotas = new ArrayList<>();
   private final Map<TenantId, Long> keyEnds = new TreeMap<>();
 
-  private TenantScan(StateReader state, ScanThread scans) {
+  private TenantScan(StateReader state, JobThread scans) {
     this.state = state;
     this.scans = scans;
     this.nowMillis = state.read(view -> view.cluster().replicatedTimeMillis());
   }
 
   /** Returns the report, which is incomplete if the node is stopping. */
-  static TenantReport run(StateReader state, ScanThread scans) {
+  static TenantReport run(StateReader state, JobThread scans) {
     return scans.isClosed() ? TenantReport.EMPTY : new TenantScan(state, scans).report();
   }
 

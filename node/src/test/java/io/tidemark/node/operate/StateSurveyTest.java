@@ -30,15 +30,17 @@ import io.tidemark.core.value.NamespaceName;
 import io.tidemark.core.value.PeriodLabel;
 import io.tidemark.core.value.TenantId;
 import io.tidemark.core.value.TimeWindow;
+import io.tidemark.node.config.NodeLimits;
 import io.tidemark.node.issue.TestingNode;
 import io.tidemark.node.log.Proposal;
-import io.tidemark.node.log.ScanThread;
 import io.tidemark.node.log.TestCommands;
 import io.tidemark.node.namespace.SequenceForecast;
 import io.tidemark.node.operate.StateReport.Cause;
 import io.tidemark.node.operate.TenantReport.Quota;
 import io.tidemark.node.operate.TenantReport.QuotaUse;
 import io.tidemark.node.operate.meter.NamespaceMeters;
+import io.tidemark.node.service.request.JobThread;
+import io.tidemark.node.service.request.LoadControl;
 import io.tidemark.node.service.request.RequestContext;
 import io.tidemark.period.Reset;
 import java.time.Duration;
@@ -50,7 +52,7 @@ import org.junit.jupiter.api.Test;
 
 final class StateSurveyTest {
 
-  @AutoClose private final ScanThread scans = new ScanThread();
+  @AutoClose private final JobThread scans = new LoadControl(NodeLimits.DEFAULT, () -> 0).scans();
   private final TestingNode node = new TestingNode();
   private final StateSurvey survey =
       new StateSurvey(

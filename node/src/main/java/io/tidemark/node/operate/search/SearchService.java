@@ -10,7 +10,6 @@ import io.tidemark.layout.CopiedText;
 import io.tidemark.node.access.PrincipalNames;
 import io.tidemark.node.issue.support.SequencePrinting;
 import io.tidemark.node.log.ClusterState;
-import io.tidemark.node.log.ScanThread;
 import io.tidemark.node.namespace.decode.DecodingService;
 import io.tidemark.node.namespace.decode.Reading;
 import io.tidemark.node.operate.search.SearchService.Found;
@@ -19,6 +18,7 @@ import io.tidemark.node.register.document.DocumentService;
 import io.tidemark.node.register.event.EventService;
 import io.tidemark.node.register.transaction.TransactionStatus;
 import io.tidemark.node.service.request.Caller;
+import io.tidemark.node.service.request.JobThread;
 import io.tidemark.node.service.request.RequestContext;
 import java.util.List;
 import java.util.Locale;
@@ -33,12 +33,12 @@ public final class SearchService {
   public static final int MATCHES_MAX = 50;
 
   private final ClusterState state;
-  private final ScanThread scans;
+  private final JobThread scans;
   private final DecodingService decoding;
   private final SequencePrinting printing;
 
   public SearchService(
-      ClusterState state, ScanThread scans, DecodingService decoding, SequencePrinting printing) {
+      ClusterState state, JobThread scans, DecodingService decoding, SequencePrinting printing) {
     this.state = state;
     this.scans = scans;
     this.decoding = decoding;

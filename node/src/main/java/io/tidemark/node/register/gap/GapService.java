@@ -17,9 +17,9 @@ import io.tidemark.node.issue.support.KnownSeries;
 import io.tidemark.node.issue.support.SequencePrinting;
 import io.tidemark.node.log.ClientCommands;
 import io.tidemark.node.log.ClusterState;
-import io.tidemark.node.log.ScanThread;
 import io.tidemark.node.register.document.Selections;
 import io.tidemark.node.register.line.SlicedRead;
+import io.tidemark.node.service.request.JobThread;
 import io.tidemark.node.service.request.Problem;
 import io.tidemark.node.service.request.ProblemException;
 import io.tidemark.node.service.request.RequestContext;
@@ -38,11 +38,11 @@ public final class GapService {
 
   private final ClientCommands commands;
   private final ClusterState state;
-  private final ScanThread scans;
+  private final JobThread scans;
   private final SequencePrinting printing;
 
   public GapService(
-      ClientCommands commands, ClusterState state, ScanThread scans, SequencePrinting printing) {
+      ClientCommands commands, ClusterState state, JobThread scans, SequencePrinting printing) {
     this.commands = commands;
     this.state = state;
     this.scans = scans;

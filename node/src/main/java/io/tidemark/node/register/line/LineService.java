@@ -12,10 +12,10 @@ import io.tidemark.node.issue.StoredNamespaces;
 import io.tidemark.node.issue.period.PeriodCalendar;
 import io.tidemark.node.issue.support.SequencePrinting;
 import io.tidemark.node.log.ClusterState;
-import io.tidemark.node.log.ScanThread;
 import io.tidemark.node.namespace.mark.LineEnds;
 import io.tidemark.node.namespace.mark.MarkService.LineEnd;
 import io.tidemark.node.register.document.Selections;
+import io.tidemark.node.service.request.JobThread;
 import io.tidemark.node.service.request.ProblemException;
 import io.tidemark.node.service.request.RequestContext;
 import io.tidemark.period.Period;
@@ -42,10 +42,10 @@ public final class LineService {
   private static final int SEARCHED_DOCUMENTS_MAX = 100_000;
 
   private final ClusterState state;
-  private final ScanThread scans;
+  private final JobThread scans;
   private final LineEnds ends;
 
-  public LineService(ClusterState state, ScanThread scans, SequencePrinting printing) {
+  public LineService(ClusterState state, JobThread scans, SequencePrinting printing) {
     this.state = state;
     this.scans = scans;
     this.ends = new LineEnds(printing);

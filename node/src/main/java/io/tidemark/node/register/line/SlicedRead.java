@@ -8,7 +8,7 @@ import io.tidemark.core.state.View;
 import io.tidemark.core.value.FeatureLevel;
 import io.tidemark.node.issue.StoredNamespaces;
 import io.tidemark.node.log.ClusterState;
-import io.tidemark.node.log.ScanThread;
+import io.tidemark.node.service.request.JobThread;
 import io.tidemark.node.service.request.Problem;
 import io.tidemark.node.service.request.ProblemException;
 import io.tidemark.node.service.request.RequestContext;
@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A read of a namespace that may cover millions of series or documents. The first slice runs on the
- * caller's thread. The others take turns with other scans on the {@link ScanThread}, and each sees
+ * caller's thread. The others take turns with other scans on the {@link JobThread}, and each sees
  * the state of its own moment. An instance serves one request.
  */
 public final class SlicedRead {
@@ -43,13 +43,13 @@ public final class SlicedRead {
   }
 
   private final ClusterState state;
-  private final ScanThread scans;
+  private final JobThread scans;
   private final RequestContext context;
   private final NamespaceRecord namespace;
   private final Deque<Step> steps = new ArrayDeque<>();
 
   public SlicedRead(
-      ClusterState state, ScanThread scans, RequestContext context, NamespaceRecord namespace) {
+      ClusterState state, JobThread scans, RequestContext context, NamespaceRecord namespace) {
     this.state = state.during(context);
     this.scans = scans;
     this.context = context;

@@ -7,6 +7,7 @@ import io.micrometer.core.instrument.Tags;
 import io.tidemark.node.config.Limit;
 import io.tidemark.node.config.NodeLimits;
 import io.tidemark.node.support.Ticker;
+import java.time.Duration;
 import java.util.concurrent.atomic.LongAdder;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -27,12 +28,19 @@ public final class LoadControl {
   public static final Problem STOPPING =
       Problem.unavailable(Problem.Code.DRAINING, "this node is stopping");
 
+  /** How long an uploaded file may wait and run. A connection may be idle for longer. */
+  public static final Duration UPLOAD_MAX = Duration.ofSeconds(100);
+
   private static final Logger LOG = LoggerFactory.getLogger(LoadControl.class);
 
   private final Ticker ticker;
   private final OverloadLog overloadLog;
   private final Turns turns = new Turns();
   private final Pool ids;
+  private final JobThread scans =
+      new JobThread("tidemark-scan", new Pool("scan", new Shares(12, 5)), Turns.WAIT_MAX);
+  private final JobThread uploads =
+      new JobThread("tidemark-upload", new Pool("upload", new Shares(3, 2)), UPLOAD_MAX);
 
   /** The place of one waiting request. */
   public interface Place {
@@ -114,6 +122,16 @@ public final class LoadControl {
     return ids;
   }
 
+  /** Returns the thread for long reads. */
+  public JobThread scans() {
+    return scans;
+  }
+
+  /** Returns the thread for uploaded files, which would hold up the scans for too long. */
+  public JobThread uploads() {
+    return uploads;
+  }
+
   /** Returns the turns on the CPU. */
   public Turns turns() {
     return turns;
@@ -127,5 +145,7 @@ public final class LoadControl {
   /** Registers the metrics of the pools that belong to no port. */
   public void bindTo(MeterRegistry registry) {
     ids.bindTo(registry, "all");
+    scans.pool().bindTo(registry, "all");
+    uploads.pool().bindTo(registry, "all");
   }
 }

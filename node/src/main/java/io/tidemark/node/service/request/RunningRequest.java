@@ -30,7 +30,8 @@ public final class RunningRequest {
   public static final Problem LATE =
       Problem.unavailable(
           Problem.Code.OVERLOADED,
-          "this node is busy with other lists or large batches; retry, or send fewer at once");
+          "this node is busy with other lists, files or large batches; retry, or send fewer at"
+              + " once");
 
   /** The response that a client which has left never gets. */
   public static final Problem ABANDONED =

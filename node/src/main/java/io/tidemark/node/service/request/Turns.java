@@ -63,6 +63,10 @@ public final class Turns {
    * @param resumes whether the request has had a turn before, and so precedes its tenant's others
    */
   public @Nullable Turn take(Object tenant, boolean resumes) {
+    return take(tenant, resumes, waitMax);
+  }
+
+  @Nullable Turn take(Object tenant, boolean resumes, Duration wait) {
     Turn turn = new Turn();
     synchronized (this) {
       if (free > 0) {
@@ -76,7 +80,7 @@ public final class Turns {
       }
     }
     try {
-      var _ = turn.granted.await(waitMax.toNanos(), TimeUnit.NANOSECONDS);
+      var _ = turn.granted.await(wait.toNanos(), TimeUnit.NANOSECONDS);
     } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
     }

@@ -24,11 +24,11 @@ import io.tidemark.core.value.NamespaceName;
 import io.tidemark.core.value.NodeName;
 import io.tidemark.core.value.TenantId;
 import io.tidemark.node.cluster.peer.FakePeers;
+import io.tidemark.node.config.NodeLimits;
 import io.tidemark.node.issue.IdGenerators;
 import io.tidemark.node.issue.TestingNode;
 import io.tidemark.node.issue.support.IdGenerator;
 import io.tidemark.node.log.ClientCommands;
-import io.tidemark.node.log.ScanThread;
 import io.tidemark.node.log.TestingClock;
 import io.tidemark.node.namespace.NamespaceService;
 import io.tidemark.node.namespace.NamespaceService.Consistency;
@@ -41,6 +41,7 @@ import io.tidemark.node.namespace.mark.MarkService.Raised;
 import io.tidemark.node.namespace.mark.TestingMarks;
 import io.tidemark.node.service.request.Caller;
 import io.tidemark.node.service.request.IdQuota;
+import io.tidemark.node.service.request.LoadControl;
 import io.tidemark.node.service.request.Problem;
 import io.tidemark.node.service.request.RequestContext;
 import io.tidemark.period.Period;
@@ -72,7 +73,7 @@ class TemplateDecodingTest {
           new ClientCommands(node.proposer, node.leaderTracker),
           new FakePeers(),
           node.state,
-          new ScanThread(),
+          new LoadControl(NodeLimits.DEFAULT, () -> 0).scans(),
           node.limits,
           node.clock,
           node.context.printing());

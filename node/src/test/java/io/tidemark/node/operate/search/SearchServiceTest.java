@@ -35,11 +35,11 @@ import io.tidemark.layout.Bits128;
 import io.tidemark.layout.UlidText;
 import io.tidemark.layout.UuidText;
 import io.tidemark.node.config.Limit;
+import io.tidemark.node.config.NodeLimits;
 import io.tidemark.node.issue.IdGenerators;
 import io.tidemark.node.issue.IssuingService;
 import io.tidemark.node.issue.TestingNode;
 import io.tidemark.node.log.ClientCommands;
-import io.tidemark.node.log.ScanThread;
 import io.tidemark.node.log.StateReader;
 import io.tidemark.node.log.TestingClock;
 import io.tidemark.node.namespace.decode.DecodingService;
@@ -59,6 +59,8 @@ import io.tidemark.node.service.IssueRequest;
 import io.tidemark.node.service.IssueRequest.Source;
 import io.tidemark.node.service.request.Caller;
 import io.tidemark.node.service.request.IdQuota;
+import io.tidemark.node.service.request.JobThread;
+import io.tidemark.node.service.request.LoadControl;
 import io.tidemark.node.service.request.Problem;
 import io.tidemark.node.service.request.RequestContext;
 import io.tidemark.period.Reset;
@@ -81,7 +83,7 @@ final class SearchServiceTest {
   private static final NamespaceName BOOKS = new NamespaceName("books");
   private static final SequenceRule GAPLESS = SequenceRule.DEFAULT.withMode(SequenceMode.GAPLESS);
 
-  @AutoClose private final ScanThread scans = new ScanThread();
+  @AutoClose private final JobThread scans = new LoadControl(NodeLimits.DEFAULT, () -> 0).scans();
   private final TestingNode node = new TestingNode();
   private final StateReader state =
       new StateReader() {

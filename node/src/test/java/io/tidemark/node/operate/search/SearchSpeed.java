@@ -24,12 +24,12 @@ import io.tidemark.core.value.NamespaceName;
 import io.tidemark.core.value.PeriodLabel;
 import io.tidemark.core.value.TenantId;
 import io.tidemark.core.value.TimeWindow;
+import io.tidemark.node.config.NodeLimits;
 import io.tidemark.node.issue.IdGenerators;
 import io.tidemark.node.issue.IssuingService;
 import io.tidemark.node.issue.TestingNode;
 import io.tidemark.node.log.ClusterState;
 import io.tidemark.node.log.FakeLog;
-import io.tidemark.node.log.ScanThread;
 import io.tidemark.node.log.StateReader;
 import io.tidemark.node.log.TestingClock;
 import io.tidemark.node.namespace.decode.DecodingService;
@@ -40,6 +40,7 @@ import io.tidemark.node.service.IdIssuing.BlockingRunner;
 import io.tidemark.node.service.Idempotency;
 import io.tidemark.node.service.IssueRequest;
 import io.tidemark.node.service.IssueRequest.Source;
+import io.tidemark.node.service.request.LoadControl;
 import io.tidemark.node.service.request.RequestContext;
 import io.tidemark.period.Reset;
 import io.tidemark.snapshot.SnapshotFile;
@@ -92,7 +93,7 @@ final class SearchSpeed {
       SearchService search =
           new SearchService(
               new ClusterState(state, node.log, node.leaderTracker),
-              new ScanThread(),
+              new LoadControl(NodeLimits.DEFAULT, () -> 0).scans(),
               new DecodingService(
                   new ClusterState(state, node.log, node.leaderTracker), node.context.printing()),
               node.context.printing());

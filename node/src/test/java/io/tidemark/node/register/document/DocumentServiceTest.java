@@ -30,11 +30,11 @@ import io.tidemark.core.value.NamespaceName;
 import io.tidemark.core.value.PeriodLabel;
 import io.tidemark.core.value.TenantId;
 import io.tidemark.core.value.TimeWindow;
+import io.tidemark.node.config.NodeLimits;
 import io.tidemark.node.issue.TestingNode;
 import io.tidemark.node.issue.period.PeriodCalendar;
 import io.tidemark.node.issue.period.PeriodSpan;
 import io.tidemark.node.log.ClientCommands;
-import io.tidemark.node.log.ScanThread;
 import io.tidemark.node.register.document.DocumentService.Document;
 import io.tidemark.node.register.document.DocumentService.Filter;
 import io.tidemark.node.register.document.DocumentService.Page;
@@ -47,6 +47,8 @@ import io.tidemark.node.register.transaction.OpenRequest;
 import io.tidemark.node.register.transaction.OpenRequest.Item;
 import io.tidemark.node.register.transaction.OpenRequest.Name;
 import io.tidemark.node.register.transaction.TransactionService;
+import io.tidemark.node.service.request.JobThread;
+import io.tidemark.node.service.request.LoadControl;
 import io.tidemark.node.service.request.Problem.Code;
 import io.tidemark.node.service.request.RequestContext;
 import io.tidemark.period.Period;
@@ -79,7 +81,7 @@ final class DocumentServiceTest {
   private final ClientCommands commands = new ClientCommands(node.proposer, node.leaderTracker);
   private final DocumentService service =
       new DocumentService(commands, node.state, node.context.printing());
-  @AutoClose private final ScanThread scans = new ScanThread();
+  @AutoClose private final JobThread scans = new LoadControl(NodeLimits.DEFAULT, () -> 0).scans();
   private final GapService gaps =
       new GapService(commands, node.state, scans, node.context.printing());
 

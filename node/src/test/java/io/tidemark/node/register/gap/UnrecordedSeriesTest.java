@@ -14,10 +14,12 @@ import io.tidemark.core.value.FeatureLevel;
 import io.tidemark.core.value.NamespaceName;
 import io.tidemark.core.value.PeriodLabel;
 import io.tidemark.core.value.TimeWindow;
+import io.tidemark.node.config.NodeLimits;
 import io.tidemark.node.issue.TestingNode;
 import io.tidemark.node.log.ClientCommands;
-import io.tidemark.node.log.ScanThread;
 import io.tidemark.node.register.line.LineService;
+import io.tidemark.node.service.request.JobThread;
+import io.tidemark.node.service.request.LoadControl;
 import io.tidemark.node.service.request.RequestContext;
 import io.tidemark.period.Reset;
 import java.util.List;
@@ -33,7 +35,7 @@ final class UnrecordedSeriesTest {
   private static final NamespaceName NAME = new NamespaceName("invoices");
 
   private final TestingNode node = TestingNode.atLevel(6);
-  @AutoClose private final ScanThread scans = new ScanThread();
+  @AutoClose private final JobThread scans = new LoadControl(NodeLimits.DEFAULT, () -> 0).scans();
   private final GapService gaps =
       new GapService(
           new ClientCommands(node.proposer, node.leaderTracker),

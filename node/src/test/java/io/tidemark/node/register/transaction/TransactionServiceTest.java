@@ -16,12 +16,12 @@ import io.tidemark.core.transaction.TransactionState;
 import io.tidemark.core.value.LogPosition;
 import io.tidemark.core.value.NamespaceName;
 import io.tidemark.core.value.TenantId;
+import io.tidemark.node.config.NodeLimits;
 import io.tidemark.node.issue.TestingNode;
 import io.tidemark.node.log.ClientCommands;
 import io.tidemark.node.log.ClusterState;
 import io.tidemark.node.log.FakeLog.Fate;
 import io.tidemark.node.log.ReplicatedLog.ReadPoint;
-import io.tidemark.node.log.ScanThread;
 import io.tidemark.node.log.StateReader;
 import io.tidemark.node.register.gap.GapSelection;
 import io.tidemark.node.register.gap.GapService;
@@ -30,6 +30,8 @@ import io.tidemark.node.register.gap.GapService.Report;
 import io.tidemark.node.register.transaction.OpenRequest.Item;
 import io.tidemark.node.register.transaction.OpenRequest.Name;
 import io.tidemark.node.register.transaction.TransactionService.Page;
+import io.tidemark.node.service.request.JobThread;
+import io.tidemark.node.service.request.LoadControl;
 import io.tidemark.node.service.request.Problem;
 import io.tidemark.node.service.request.RequestContext;
 import io.tidemark.period.Reset;
@@ -62,7 +64,7 @@ final class TransactionServiceTest {
         }
       };
   private final TransactionService service = serviceThatReads(state);
-  @AutoClose private final ScanThread scans = new ScanThread();
+  @AutoClose private final JobThread scans = new LoadControl(NodeLimits.DEFAULT, () -> 0).scans();
   private final GapService gaps =
       new GapService(
           new ClientCommands(node.proposer, node.leaderTracker),

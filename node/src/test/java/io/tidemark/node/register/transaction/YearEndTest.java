@@ -18,13 +18,13 @@ import io.tidemark.core.register.ImportRow;
 import io.tidemark.core.time.TimeCommand;
 import io.tidemark.core.transaction.TransactionAttempts;
 import io.tidemark.core.value.NamespaceName;
+import io.tidemark.node.config.NodeLimits;
 import io.tidemark.node.issue.IdGenerators;
 import io.tidemark.node.issue.IssuingService;
 import io.tidemark.node.issue.SplitMixBits;
 import io.tidemark.node.issue.TestingNode;
 import io.tidemark.node.issue.support.SequencePrinting;
 import io.tidemark.node.log.ClientCommands;
-import io.tidemark.node.log.ScanThread;
 import io.tidemark.node.log.TestCommands;
 import io.tidemark.node.register.document.DocumentIssuing;
 import io.tidemark.node.register.gap.GapSelection;
@@ -37,6 +37,8 @@ import io.tidemark.node.service.IdIssuing;
 import io.tidemark.node.service.Idempotency;
 import io.tidemark.node.service.IssueRequest;
 import io.tidemark.node.service.IssuedIds;
+import io.tidemark.node.service.request.JobThread;
+import io.tidemark.node.service.request.LoadControl;
 import io.tidemark.node.service.request.Problem;
 import io.tidemark.node.service.request.RequestContext;
 import io.tidemark.period.Reset;
@@ -72,7 +74,7 @@ final class YearEndTest {
   private final SequencePrinting printing = node.context.printing();
   private final IssuingService issuing =
       new IssuingService(node.load, node.leaderTracker, node.log);
-  @AutoClose private final ScanThread scans = new ScanThread();
+  @AutoClose private final JobThread scans = new LoadControl(NodeLimits.DEFAULT, () -> 0).scans();
   private final GapService gaps = new GapService(commands, node.state, scans, printing);
   private final ImportService imports =
       new ImportService(commands, node.state, node.context.shares(), node.context.disk(), printing);

@@ -1,4 +1,4 @@
-package io.tidemark.node.log;
+package io.tidemark.node.service.request;
 
 import static io.tidemark.node.issue.TestingNode.get;
 import static io.tidemark.node.issue.TestingNode.problemOf;
@@ -7,10 +7,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.tidemark.core.value.TenantId;
-import io.tidemark.node.service.request.Problem;
-import io.tidemark.node.service.request.ProblemException;
-import io.tidemark.node.service.request.RequestContext;
+import io.tidemark.node.config.NodeLimits;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,12 +21,24 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
 
-final class ScanThreadTest {
+final class JobThreadTest {
 
   private final Semaphore begun = new Semaphore(0);
   private final CompletableFuture<String> finish = new CompletableFuture<>();
   private final List<CompletableFuture<String>> pending = new ArrayList<>();
-  private ScanThread scans = new ScanThread(Duration.ofMinutes(5));
+  private final MeterRegistry registry = new SimpleMeterRegistry();
+  private JobThread scans = waitingUpTo(Duration.ofMinutes(5));
+
+  private JobThread waitingUpTo(Duration waitMax) {
+    registry.clear();
+    LoadControl.Pool pool = new LoadControl(NodeLimits.DEFAULT, () -> 0).scans().pool();
+    pool.bindTo(registry, "all");
+    return new JobThread("scan", pool, waitMax);
+  }
+
+  private double refusals() {
+    return registry.get("tidemark.client.refusals").tag("kind", "scan").functionCounter().count();
+  }
 
   @AfterEach
   void stop() {
@@ -82,18 +94,19 @@ final class ScanThreadTest {
 
   @Test
   void neitherACallerNorATenantCanFillTheQueue() {
-    while (pending.size() < ScanThread.PER_PRINCIPAL_MAX) {
+    while (pending.size() < 3) {
       start(caller("shop", "ann"));
     }
-    assertOverloaded("this caller", caller("shop", "ann"));
-    while (pending.size() < ScanThread.PER_TENANT_MAX) {
+    assertOverloaded("its share", caller("shop", "ann"));
+    while (pending.size() < 5) {
       start(caller("shop", "p" + pending.size()));
     }
-    assertOverloaded("this tenant", caller("shop", "bob"));
-    while (pending.size() < ScanThread.SCANS_MAX) {
+    assertOverloaded("its share", caller("shop", "bob"));
+    while (pending.size() < 12) {
       start(caller("t" + pending.size(), "p" + pending.size()));
     }
-    assertOverloaded("there are already", caller("outlet", "eve"));
+    assertOverloaded("its share", caller("outlet", "eve"));
+    assertEquals(3, refusals());
 
     finish.complete("done");
     pending.forEach(result -> assertEquals("done", result.join()));
@@ -102,9 +115,10 @@ final class ScanThreadTest {
 
   @Test
   void aScanThatCannotBeginInTimeIsRefused() {
-    scans = new ScanThread(Duration.ofMillis(1));
+    scans = waitingUpTo(Duration.ofMillis(1));
     start(caller("shop", "ann"));
-    assertOverloaded("waited", caller("outlet", "bob"));
+    assertOverloaded("busy", caller("outlet", "bob"));
+    assertEquals(1, refusals());
   }
 
   @Test
