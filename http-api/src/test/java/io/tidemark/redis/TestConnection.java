@@ -12,6 +12,7 @@ import io.tidemark.http.capacity.WaitingRequests;
 import io.tidemark.http.edge.RequestIds;
 import io.tidemark.node.config.NodeLimits;
 import io.tidemark.node.service.request.LoadControl;
+import io.tidemark.node.service.request.Turns;
 import java.net.InetAddress;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -27,8 +28,6 @@ import org.awaitility.Awaitility;
 /** A connection to a node that renders each response on one line, such as {@code [:1, :2]}. */
 final class TestConnection implements AutoCloseable {
 
-  private static final int TURNS = Math.max(1, Runtime.getRuntime().availableProcessors() - 1);
-
   private final WaitingRequests waiting;
   private final LoadControl load;
   private final EmbeddedChannel channel;
@@ -40,7 +39,7 @@ final class TestConnection implements AutoCloseable {
   /** Creates a connection whose event loop measures large increments with this clock. */
   TestConnection(ObservedNode node, LongSupplier nanos) {
     load = new LoadControl(NodeLimits.DEFAULT, nanos::getAsLong);
-    waiting = new WaitingRequests(load, 8 + 2 * TURNS, 0, 0);
+    waiting = new WaitingRequests(load, 8 + 2 * Turns.ON_CPU, 0, 0);
     CommandLog journal = new CommandLog(new SimpleMeterRegistry(), System::nanoTime, () -> 1);
     Sequences sequences = new Sequences(node, waiting);
     channel =
@@ -59,7 +58,7 @@ final class TestConnection implements AutoCloseable {
 
   /** Takes every turn, for good. */
   void occupyTurns() {
-    for (int i = 0; i < TURNS; i++) {
+    for (int i = 0; i < Turns.ON_CPU; i++) {
       assertNotNull(load.turns().take("other", false));
     }
   }

@@ -14,14 +14,15 @@ public @interface Cost {
 
   /** The classes of cost. */
   enum Size {
-    /** The work doesn't grow with the caller's parameters, or with what a tenant has stored. */
+    /** The request is about one item, whose size has a limit. It never waits behind bulk work. */
     SMALL,
     /**
-     * It does, as in a list, so the route runs in its tenant's turns. It should read through {@code
-     * ClusterState.during}, and may make changes only through {@code ClientCommands}.
+     * The caller chooses how many items, as in a list, so the route runs in its tenant's turns. It
+     * should read through {@code ClusterState.during}, and may make changes only through {@code
+     * ClientCommands}.
      */
     LARGE,
-    /** It does, but the work has its own bounded queue, as uploads and transactions have. */
+    /** The work has its own bounded queue, as uploads and transactions have. */
     QUEUED
   }
 }

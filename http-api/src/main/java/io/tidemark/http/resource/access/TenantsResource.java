@@ -128,7 +128,7 @@ final class TenantsResource {
    * @param dryRun whether to only check the request
    */
   @Delete("/{tenant}")
-  @Cost(Cost.Size.LARGE)
+  @Cost(Cost.Size.SMALL)
   @RequiresPermission(Permission.ROOT)
   @Errors({Code.TENANT_NOT_FOUND, Code.TENANT_IN_USE})
   @Irreversible(
@@ -174,7 +174,7 @@ final class TenantsResource {
    * <p>It is active again, without keys, token issuers or destinations.
    */
   @Post("/{tenant}/undelete")
-  @Cost(Cost.Size.LARGE)
+  @Cost(Cost.Size.SMALL)
   @RequiresPermission(Permission.ROOT)
   @EmptyBody
   @Errors({Code.TENANT_NOT_FOUND, Code.TENANT_IN_USE, Code.LIMIT_REACHED, Code.UNKNOWN_FEATURE})
@@ -194,7 +194,7 @@ final class TenantsResource {
    * @param dryRun whether to only check the request
    */
   @Post("/{tenant}/purge")
-  @Cost(Cost.Size.LARGE)
+  @Cost(Cost.Size.SMALL)
   @RequiresPermission(Permission.ROOT)
   @EmptyBody
   @Errors({Code.TENANT_NOT_FOUND, Code.TENANT_IN_USE, Code.LIMIT_REACHED, Code.UNKNOWN_FEATURE})

@@ -48,7 +48,7 @@ final class UsageResource {
    * @param includeDeleted whether to also find a tenant that is deleted
    */
   @Get("/tenants/{tenant}/usage")
-  @Cost(Cost.Size.LARGE)
+  @Cost(Cost.Size.SMALL)
   @RequiresPermission(Permission.AUDIT)
   @Errors({Code.TENANT_NOT_FOUND, Code.UNKNOWN_FEATURE})
   TenantUsage getTenantUsage(

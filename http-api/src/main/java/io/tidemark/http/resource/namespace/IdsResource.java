@@ -46,7 +46,7 @@ final class IdsResource {
    * @param namespace the namespace that issued the ID
    */
   @Get("/{+id}")
-  @Cost(Cost.Size.LARGE)
+  @Cost(Cost.Size.SMALL)
   @RequiresPermission(Permission.READ)
   @Parameter(name = "id", in = ParameterIn.PATH, description = "the ID, which may have slashes")
   @Errors({Code.NAMESPACE_NOT_FOUND, Code.ID_INVALID})
@@ -57,7 +57,7 @@ final class IdsResource {
 
   /** Decode an ID that can't be sent in a path. */
   @Post("/decode")
-  @Cost(Cost.Size.LARGE)
+  @Cost(Cost.Size.SMALL)
   @RequiresPermission(Permission.READ)
   @Errors({Code.NAMESPACE_NOT_FOUND, Code.ID_INVALID})
   DecodedId decodeId(Exchange exchange, @Body DecodeRequest body) {

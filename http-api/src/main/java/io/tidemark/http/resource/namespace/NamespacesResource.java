@@ -132,7 +132,7 @@ final class NamespacesResource {
    *     days
    */
   @Put("/{name}")
-  @Cost(Cost.Size.LARGE)
+  @Cost(Cost.Size.SMALL)
   @RequiresPermission(Permission.MANAGE)
   @Parameter(name = "If-Match", in = ParameterIn.HEADER, description = IF_MATCH)
   @Parameter(
@@ -195,7 +195,7 @@ final class NamespacesResource {
    *     days
    */
   @Patch("/{name}")
-  @Cost(Cost.Size.LARGE)
+  @Cost(Cost.Size.SMALL)
   @RequiresPermission(Permission.MANAGE)
   @Parameter(name = "If-Match", in = ParameterIn.HEADER, description = IF_MATCH)
   @RequestBody(content = @Content(schema = @Schema(implementation = RuleRequest.class)))
@@ -263,7 +263,7 @@ final class NamespacesResource {
    * @param date the document date, such as 2026-11-30, by default today; also accepted in the body
    */
   @Post("/{name}/preview")
-  @Cost(Cost.Size.LARGE)
+  @Cost(Cost.Size.SMALL)
   @RequiresPermission(Permission.READ)
   @RequestBody(content = @Content(schema = @Schema(implementation = RuleRequest.class)))
   @Errors({

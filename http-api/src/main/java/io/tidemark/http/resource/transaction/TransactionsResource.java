@@ -161,7 +161,7 @@ final class TransactionsResource {
 
   /** Get a transaction. The permission {@code issue} is accepted instead of {@code read}. */
   @Get("/{id}")
-  @Cost(Cost.Size.LARGE)
+  @Cost(Cost.Size.SMALL)
   @RequiresPermission(value = Permission.READ, or = Permission.ISSUE)
   @Errors({Code.TRANSACTION_NOT_FOUND, Code.TRANSACTION_FORGOTTEN})
   Transaction getTransaction(Exchange exchange, @PathVariable String id) {

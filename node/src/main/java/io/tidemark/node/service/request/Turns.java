@@ -13,6 +13,9 @@ public final class Turns {
   /** How long a request may wait for a turn, or for a thread. */
   public static final Duration WAIT_MAX = Duration.ofSeconds(5);
 
+  /** Leaves a core to other virtual threads, because they can't preempt bulk work. */
+  public static final int ON_CPU = Math.max(1, Runtime.getRuntime().availableProcessors() - 1);
+
   private final TenantRotation<Turn> waiting = new TenantRotation<>();
   private final Duration waitMax;
   private int free;
@@ -47,9 +50,8 @@ public final class Turns {
     }
   }
 
-  /** Leaves a core to other virtual threads, because they can't preempt a costly request. */
   public Turns() {
-    this(Math.max(1, Runtime.getRuntime().availableProcessors() - 1), WAIT_MAX);
+    this(ON_CPU, WAIT_MAX);
   }
 
   public Turns(int runningMax, Duration waitMax) {
