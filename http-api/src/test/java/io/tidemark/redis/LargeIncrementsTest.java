@@ -15,14 +15,16 @@ import org.junit.jupiter.params.provider.CsvSource;
 final class LargeIncrementsTest {
   @AutoClose private final ObservedNode node = new ObservedNode();
 
-  /** The clock advances by one step whenever it is read. */
+  /** After the setup, the clock advances by one step whenever it is read. */
   @ParameterizedTest
   @CsvSource({"PT0.3S, .*reached", "PT5S, -TRYAGAIN overloaded: .*"})
   void theSecondWaitsForItsTurnAndIsRefusedIfThatIsLate(Duration step, String second) {
     AtomicLong nanos = new AtomicLong();
-    try (TestConnection redis = new TestConnection(node, () -> nanos.addAndGet(step.toNanos()))) {
+    AtomicLong stepNanos = new AtomicLong();
+    try (TestConnection redis = new TestConnection(node, () -> nanos.addAndGet(stepNanos.get()))) {
       redis.expect("INCR a => :1");
       redis.expect("INCRBY a 1 => :2");
+      stepNanos.set(step.toNanos());
       // Every command that reaches the node now ends at once, whatever the node holds.
       node.problem = Problem.unavailable(Problem.Code.NO_QUORUM, "reached");
       redis.expect(
