@@ -2,11 +2,13 @@ package io.tidemark.replica.ratis;
 
 import io.tidemark.replica.disk.SnapshotStorage;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 import org.apache.ratis.conf.Parameters;
 import org.apache.ratis.grpc.GrpcFactory;
 import org.apache.ratis.grpc.server.GrpcServices;
@@ -21,6 +23,7 @@ import org.apache.ratis.proto.RaftProtos.RequestVoteReplyProto;
 import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
 import org.apache.ratis.proto.RaftProtos.StartLeaderElectionReplyProto;
 import org.apache.ratis.proto.RaftProtos.StartLeaderElectionRequestProto;
+import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.rpc.RpcFactory;
 import org.apache.ratis.rpc.RpcType;
 import org.apache.ratis.server.RaftServer;
@@ -64,9 +67,23 @@ public final class GuardedGrpc implements RpcType {
       public LogAppender newLogAppender(
           RaftServer.Division server, LeaderState leader, FollowerInfo follower) {
         PeerRoutes.of(server).route(follower.getPeer());
+        removeAppender(leader, follower.getId());
         return new PacedAppender(server, leader, follower);
       }
     };
+  }
+
+  /**
+   * A leader that is elected during a promotion creates an appender for the new voter, and another
+   * for the former listener. Ratis would throw, and stay a leader that does nothing.
+   */
+  private static void removeAppender(LeaderState leader, RaftPeerId follower) {
+    Predicate<LogAppender> existing = appender -> appender.getFollowerId().equals(follower);
+    try {
+      RatisInternals.call(RatisInternals.REMOVE_APPENDERS, leader, existing);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
   }
 
   private static AcknowledgementGuard newGuard(Member member) {

@@ -69,6 +69,7 @@ final class PacedAppender extends GrpcLogAppender {
   private final FollowerCatchUp catchUp;
   private final LeadershipControl leadership;
   private final long term;
+  private final boolean createdForMember;
 
   private volatile boolean needsSnapshot;
 
@@ -84,12 +85,27 @@ final class PacedAppender extends GrpcLogAppender {
     super(server, leader, follower);
     this.leadership = LeadershipControl.of(server);
     this.term = server.getInfo().getCurrentTerm();
+    this.createdForMember = !isJoining();
     this.catchUp =
         new FollowerCatchUp(
             ((ReplicaStateMachine) server.getStateMachine()).checkpointSender(),
             new NodeName(follower.getId().toString()),
             follower.getPeer().getAddress(),
             Thread::startVirtualThread);
+  }
+
+  /**
+   * A leader that is elected during a removal writes the final configuration, but keeps its
+   * appender for the removed member. Adding that name again would fail, and so would every later
+   * change. A restart only removes the appender of a non-member.
+   */
+  @Override
+  public void start() {
+    if (createdForMember && isJoining()) {
+      getLeaderState().restart(this);
+    } else {
+      super.start();
+    }
   }
 
   @Override

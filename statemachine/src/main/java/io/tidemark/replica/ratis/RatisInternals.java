@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Predicate;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
 import org.apache.ratis.protocol.RaftPeerId;
@@ -99,6 +100,8 @@ final class RatisInternals {
           Object.class);
   static final Method STOP_TIMER =
       method("server.impl.RoleInfo", "shutdownFollowerState", CompletableFuture.class);
+  static final Method REMOVE_APPENDERS =
+      method("server.impl.LeaderStateImpl", "stopAndRemoveSenders", void.class, Predicate.class);
   static final Method RESET_CONNECT_BACKOFF =
       method("grpc.server.GrpcServerProtocolClient", "resetConnectBackoff", void.class);
   static final Method INIT_ELECTION =
