@@ -20,6 +20,7 @@ import io.tidemark.node.service.request.Caller;
 import java.time.Instant;
 import java.util.List;
 import java.util.function.BiFunction;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Runs all checks with their default thresholds, and adds advice to what they find. */
@@ -160,7 +161,7 @@ public final class Diagnosis {
           null,
           "There is no quorum: only %s to %s".formatted(responding, cluster.self()),
           Remedy.run(
-              "Start %s, or repair the network. Nodes stop issuing IDs without a quorum. If most voters have lost their disks, restore the cluster from its archive, or from a stopped survivor"
+              "Start %s, or repair the network. Nodes stop issuing IDs without a quorum. If most voters have lost their disks, restore the cluster from its archive, or from the stopped survivor with the highest log index"
                   .formatted(String.join(" and ", checks.silentVoters())),
               "tidemark snapshot save FILE --data-dir DIR"));
     } else if (!hasQuorum() && majorityHasLeader()) {
@@ -171,12 +172,7 @@ public final class Diagnosis {
           "%s knows no leader, but a majority of the voters has one".formatted(cluster.self()),
           "If this lasts, check its disk and its network");
     } else if (!hasQuorum()) {
-      found.add(
-          Severity.CRITICAL,
-          "quorum",
-          null,
-          "%s, but %s knows no leader".formatted(responding, cluster.self()),
-          "An election takes a few seconds. If this lasts, read the voters' logs");
+      reportMissingVotes("%s, but %s knows no leader".formatted(responding, cluster.self()));
     } else if (voters == 2) {
       found.add(
           Severity.WARNING,
@@ -188,6 +184,34 @@ public final class Diagnosis {
               "tidemark member add NEW_NAME NEW_RAFT_ADDRESS"));
     }
     found.otherwiseOk("quorum", "%s, and %s leads".formatted(responding, cluster.leader()));
+  }
+
+  /** A voter that responds has no vote until it runs Raft. */
+  private void reportMissingVotes(String summary) {
+    List<String> silent = checks.silentVoters();
+    List<String> starting =
+        checks.voters().stream()
+            .filter(voter -> voter.raftRole() == null && !silent.contains(voter.name()))
+            .map(Member::name)
+            .toList();
+    List<String> missing = Stream.concat(silent.stream(), starting.stream()).sorted().toList();
+    String advice = "An election takes a few seconds. If this lasts, read the voters' logs";
+    if (!starting.isEmpty()) {
+      advice +=
+          ", which say what %s must wait for before voting"
+              .formatted(String.join(" and ", starting));
+    }
+    if (!silent.isEmpty()) {
+      advice +=
+          ". Start %s: a change of members needs a majority of both the old and the new voters"
+              .formatted(String.join(" and ", silent));
+    }
+    found.add(
+        Severity.CRITICAL,
+        "quorum",
+        null,
+        missing.isEmpty() ? summary : summary + ". Missing votes: " + String.join(", ", missing),
+        advice);
   }
 
   private void checkMembers() {

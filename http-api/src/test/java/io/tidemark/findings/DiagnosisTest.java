@@ -119,6 +119,20 @@ final class DiagnosisTest {
   }
 
   @Test
+  void withoutALeaderTheMissingVotesAreNamed() throws IOException {
+    String json =
+        """
+        {"self":"n1","members":[{"name":"n1","role":"voter","state":"up","raft_role":"candidate"},
+         {"name":"n2","role":"voter","state":"down"},{"name":"n3","role":"voter","state":"up"}]}
+        """;
+
+    Finding quorum = bad(new Diagnosis(cluster(json), null, NOW)).getFirst();
+
+    assertEquals(
+        "2 of 3 voters respond, but n1 knows no leader. Missing votes: n2, n3", quorum.message());
+  }
+
+  @Test
   void aHealthyClusterPassesEveryCheck() throws IOException {
     Diagnosis diagnosis = of("enforce", UP, UP);
     diagnosis.checkState(state(0, 0), Caller.ANYONE);

@@ -410,7 +410,7 @@ public final class Node implements NodeServices {
     }
     RaftMember running = member;
     if (running != null && running.isJoining()) {
-      return "it has been admitted to the cluster but not added yet; run: tidemark member add %s %s"
+      return "it has been admitted to the cluster but not added yet; once the cluster has a leader, repeat the interrupted command, or run: tidemark member add %s %s"
           .formatted(config.name(), config.peers().get(config.name()));
     }
     Serving open = serving;

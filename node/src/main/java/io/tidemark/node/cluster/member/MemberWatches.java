@@ -1,6 +1,7 @@
 package io.tidemark.node.cluster.member;
 
 import io.tidemark.core.fault.FaultHandler;
+import io.tidemark.core.value.NodeName;
 import io.tidemark.node.cluster.exchange.ExchangeClient;
 import io.tidemark.node.cluster.leadership.Candidacy;
 import io.tidemark.node.cluster.leadership.LeadershipService;
@@ -11,6 +12,7 @@ import io.tidemark.node.cluster.start.SecondClusterGuard;
 import io.tidemark.node.cluster.tls.PeerTransport;
 import io.tidemark.node.cluster.watch.CertificateWatch;
 import io.tidemark.node.cluster.watch.ConnectionWatch;
+import io.tidemark.node.cluster.watch.ElectionWatch;
 import io.tidemark.node.cluster.watch.FollowerWatch;
 import io.tidemark.node.cluster.watch.LeaderWatch;
 import io.tidemark.node.cluster.watch.PeerProgressWatch;
@@ -22,14 +24,22 @@ import io.tidemark.node.recovery.archive.Archiver;
 import io.tidemark.node.support.schedule.Recurring;
 import io.tidemark.replica.ratis.ReplicaStateMachine;
 import java.time.InstantSource;
+import java.util.HashSet;
+import java.util.Set;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * A member's periodic checks. They run on three threads: one may wait for the disk, one may read
  * the live store, and the one that watches health does neither. Thread-safe.
  */
 final class MemberWatches implements AutoCloseable {
+
+  private static final Logger LOG = LoggerFactory.getLogger(ElectionWatch.class);
 
   private static final long POLL_MILLIS = 100;
   private static final long PROGRESS_MILLIS = 1_000;
@@ -56,6 +66,7 @@ final class MemberWatches implements AutoCloseable {
   private final ProgressWatch ownProgress;
   private final Candidacy candidacy;
   private final long electionMillisMax;
+  private final LongSupplier nanos;
   private final ScheduledExecutorService healthTimer = thread("tidemark-health");
   private final ScheduledExecutorService timer = thread("tidemark-member");
   private final ScheduledExecutorService diskTimer = thread("tidemark-member-disk");
@@ -69,6 +80,7 @@ final class MemberWatches implements AutoCloseable {
       InstantSource wall) {
     this.division = division;
     this.peerHealth = peerHealth;
+    this.nanos = setup.ports().nanoTicker();
     this.log = division.progress();
     this.addressUpdate = new AddressUpdate(division, setup.addresses(), stateMachine::applied);
     this.leaders = new LeaderWatch(division::leader, setup.ports().nanoTicker());
@@ -119,11 +131,23 @@ final class MemberWatches implements AutoCloseable {
     Recurring.run(timer, "reconnect to silent peers", POLL_MILLIS, connections::poll);
     FollowerWatch followers = new FollowerWatch(division::silentMillis, electionMillisMax);
     Recurring.run(timer, "report silent followers", POLL_MILLIS, followers::poll);
+    ElectionWatch election = new ElectionWatch(nowMillis(), LOG::warn);
+    Recurring.run(timer, "report missing votes", PROGRESS_MILLIS, () -> poll(election));
     Recurring.run(timer, "check certificate expiry", CERTIFICATE_MILLIS, certificate::poll);
     transport.watchFiles(timer);
     Recurring.run(diskTimer, "finish a move", MOVE_MILLIS, addressUpdate::poll);
     Recurring.run(timer, "record the members' progress", PROGRESS_MILLIS, progress::poll);
     Recurring.run(diskTimer, "save the members' progress", PROGRESS_MILLIS, progress::save);
+  }
+
+  private void poll(ElectionWatch election) {
+    Set<NodeName> running = new HashSet<>(peerHealth.recent().keySet());
+    running.add(division.self());
+    election.poll(nowMillis(), division.leader(), division.voterNames(), running);
+  }
+
+  private long nowMillis() {
+    return TimeUnit.NANOSECONDS.toMillis(nanos.getAsLong());
   }
 
   private void watchHealth(LeadershipService leadership) {
