@@ -106,7 +106,7 @@ final class LayeringTest {
   private static final String STORE = "io.tidemark.store..";
   private static final String ISSUING = "io.tidemark.node.issue..";
   private static final String LEASES = "io.tidemark.node.issue.lease..";
-  private static final String CLOCK = "io.tidemark.node.support";
+  private static final String CLOCK = "io.tidemark.clock";
   private static final String SETTINGS = "io.tidemark.node.config";
   private static final String REQUESTS = "io.tidemark.node.service..";
   private static final String CLIENT = "io.tidemark.client..";

@@ -37,7 +37,7 @@ import io.tidemark.node.operate.meter.CertificateMeters;
 import io.tidemark.node.service.Admission;
 import io.tidemark.node.service.Forwarding;
 import io.tidemark.node.service.request.LoadControl;
-import io.tidemark.node.support.Ticker;
+import io.tidemark.clock.Ticker;
 import io.tidemark.node.support.certificate.TlsFiles;
 import java.io.IOException;
 import java.net.SocketException;

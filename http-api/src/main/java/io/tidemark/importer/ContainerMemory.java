@@ -1,5 +1,6 @@
 package io.tidemark.importer;
 
+import io.tidemark.clock.Ticker;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -65,20 +66,20 @@ public final class ContainerMemory {
     return guard(System::nanoTime, System::gc);
   }
 
-  Runnable guard(LongSupplier nanos, Runnable collect) {
+  Runnable guard(Ticker ticker, Runnable collect) {
     if (usage().isEmpty()) {
       return () -> {};
     }
     return new Runnable() {
       private long reserveBytes;
-      private long readNanos = nanos.getAsLong();
+      private long readNanos = ticker.nanos();
 
       @Override
       public void run() {
         reserveBytes = Math.min(reserveBytes + RESERVE_BYTES_PER_STEP, RESERVE_BYTES_MAX);
-        if (nanos.getAsLong() - readNanos >= PAUSE_NANOS) {
+        if (ticker.nanos() - readNanos >= PAUSE_NANOS) {
           require(reserveBytes, collect);
-          readNanos = nanos.getAsLong();
+          readNanos = ticker.nanos();
         }
       }
     };

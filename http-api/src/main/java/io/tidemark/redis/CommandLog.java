@@ -11,7 +11,7 @@ import io.tidemark.http.edge.RequestLogScope;
 import io.tidemark.http.edge.ServerErrorLog;
 import io.tidemark.http.problem.HttpProblems;
 import io.tidemark.node.service.request.Problem;
-import io.tidemark.node.support.Ticker;
+import io.tidemark.clock.Ticker;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.function.IntSupplier;

@@ -32,7 +32,7 @@ import io.tidemark.http.tls.ServedCertificate;
 import io.tidemark.node.NodeServices;
 import io.tidemark.node.config.HostPort;
 import io.tidemark.node.service.Forwarding;
-import io.tidemark.node.support.Ticker;
+import io.tidemark.clock.Ticker;
 import io.tidemark.node.support.certificate.TlsFiles;
 import java.io.IOException;
 import java.net.InetSocketAddress;

@@ -3,6 +3,7 @@ package io.tidemark.redis;
 import static org.junit.jupiter.api.Assertions.assertLinesMatch;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 
+import io.tidemark.clock.Ticker;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
@@ -37,8 +38,8 @@ final class TestConnection implements AutoCloseable {
   }
 
   /** Creates a connection whose event loop measures large increments with this clock. */
-  TestConnection(ObservedNode node, LongSupplier nanos) {
-    load = new LoadControl(NodeLimits.DEFAULT, nanos::getAsLong);
+  TestConnection(ObservedNode node, Ticker ticker) {
+    load = new LoadControl(NodeLimits.DEFAULT, ticker);
     waiting = new WaitingRequests(load, 8 + 2 * Turns.ON_CPU, 0, 0);
     CommandLog journal = new CommandLog(new SimpleMeterRegistry(), System::nanoTime, () -> 1);
     Sequences sequences = new Sequences(node, waiting);

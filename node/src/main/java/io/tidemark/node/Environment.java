@@ -3,7 +3,7 @@ package io.tidemark.node;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.tidemark.core.fault.FaultHandler;
 import io.tidemark.node.service.request.LoadControl;
-import io.tidemark.node.support.Ticker;
+import io.tidemark.clock.Ticker;
 import java.time.InstantSource;
 
 /**

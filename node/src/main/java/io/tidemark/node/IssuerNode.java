@@ -48,7 +48,7 @@ import io.tidemark.node.service.request.LoadControl;
 import io.tidemark.node.service.request.Problem;
 import io.tidemark.node.service.request.ProblemException;
 import io.tidemark.node.service.request.Result;
-import io.tidemark.node.support.Ticker;
+import io.tidemark.clock.Ticker;
 import io.tidemark.node.support.schedule.Recurring;
 import java.security.SecureRandom;
 import java.time.InstantSource;
@@ -106,7 +106,7 @@ public final class IssuerNode implements NodeServices {
       MeterRegistry registry,
       FaultHandler faults,
       InstantSource wall,
-      Ticker nanos) {
+      Ticker ticker) {
     // Commands that overtake the end of the lease are rejected, which is no fault.
     FaultHandler untilLeft =
         fault -> {
@@ -117,26 +117,26 @@ public final class IssuerNode implements NodeServices {
     this.config = config;
     NodeMeters.ofIssuer(registry, config.zone());
     this.environment =
-        new Environment(registry, untilLeft, wall, nanos, new LoadControl(config.limits(), nanos));
+        new Environment(registry, untilLeft, wall, ticker, new LoadControl(config.limits(), ticker));
     environment.load().bindTo(registry);
     PeerTransport transport = new PeerTransport(config.peerTls(), wall);
     transport.watchFiles(scheduler);
     CertificateMeters.register(registry, "peer", transport::certificateExpiry, wall);
-    this.voters = new Voters(config, transport, untilLeft, nanos);
-    this.log = new RemoteLog(voters, state, processNonce, untilLeft, nanos);
+    this.voters = new Voters(config, transport, untilLeft, ticker);
+    this.log = new RemoteLog(voters, state, processNonce, untilLeft, ticker);
     this.proposer =
         new Proposer(
             log,
             config.name(),
             wall,
-            nanos,
+            ticker,
             config.limits(),
             untilLeft,
             new SecureRandom().nextLong() >>> 2,
             BatchTimer.SYSTEM);
-    this.lease = new IssuerLease(proposer, nanos);
+    this.lease = new IssuerLease(proposer, ticker);
     this.watch =
-        new VoterWatch(voters, log, state, config.limits().get(Limit.REQUEST_MILLIS_MAX), nanos);
+        new VoterWatch(voters, log, state, config.limits().get(Limit.REQUEST_MILLIS_MAX), ticker);
   }
 
   /** Starts to register, retrying indefinitely, and then to serve. Never blocks. */

@@ -53,7 +53,7 @@ import io.tidemark.node.service.request.LoadControl;
 import io.tidemark.node.service.request.Problem;
 import io.tidemark.node.service.request.ProblemException;
 import io.tidemark.node.service.request.Result;
-import io.tidemark.node.support.Ticker;
+import io.tidemark.clock.Ticker;
 import io.tidemark.replica.disk.DivergenceMarker;
 import io.tidemark.replica.disk.ReplicaDirectory;
 import io.tidemark.store.LmdbStore;
@@ -101,7 +101,7 @@ public final class Node implements NodeServices {
   private final MeterRegistry registry;
   private final FaultHandler faults;
   private final InstantSource wall;
-  private final Ticker nanos;
+  private final Ticker ticker;
   private final LoadControl load;
   private final AppliedWatch applied = new AppliedWatch();
   private final LiveStores stores = new LiveStores(STORE_BYTES_MAX);
@@ -130,7 +130,7 @@ public final class Node implements NodeServices {
    * @param registry receives the node's metrics
    * @param faults halts the process
    * @param wall wall clock
-   * @param nanos elapsed time, including time that the machine was suspended; see {@link
+   * @param ticker elapsed time, including time that the machine was suspended; see {@link
    *     ElapsedTime}
    */
   public Node(
@@ -138,14 +138,14 @@ public final class Node implements NodeServices {
       MeterRegistry registry,
       FaultHandler faults,
       InstantSource wall,
-      Ticker nanos) {
+      Ticker ticker) {
     this.config = config;
     this.keySource = new MasterKeySource(config.masterKeys());
     this.registry = registry;
     this.faults = faults;
     this.wall = wall;
-    this.nanos = nanos;
-    this.load = new LoadControl(config.limits(), nanos);
+    this.ticker = ticker;
+    this.load = new LoadControl(config.limits(), ticker);
     load.bindTo(registry);
     DivergenceMarker diverged =
         new DivergenceMarker(new ReplicaDirectory(DataDirectory.replicaIn(config.dataDir())));
@@ -175,11 +175,11 @@ public final class Node implements NodeServices {
             keySource,
             faults,
             changes,
-            IssuerFeedService.factory(config, changes, report, nanos),
+            IssuerFeedService.factory(config, changes, report, ticker),
             new RaftEventMeters(registry),
             report,
             new LocalDrainControl(),
-            nanos,
+            ticker,
             new SecureRandom());
     VitalsMeters.register(registry, report::vitals);
     NodeMeters.ofMember(registry, config.zones());
@@ -196,12 +196,12 @@ public final class Node implements NodeServices {
             started,
             encryption,
             applied,
-            new Environment(registry, faults, wall, nanos, load),
+            new Environment(registry, faults, wall, ticker, load),
             scheduler);
     ProgressMeters.register(registry, started.progress(), started.leadershipService());
     RaftMeters.register(registry, started, config.name(), wall);
     ArchiveMeters.registerRollback(registry, started.archive()::localHistory);
-    ClockWatch watch = new ClockWatch(config.name(), started.peers(), nanos);
+    ClockWatch watch = new ClockWatch(config.name(), started.peers(), ticker);
     clock = watch;
     serving = begun;
     drainService =

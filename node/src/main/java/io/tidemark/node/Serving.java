@@ -1,5 +1,6 @@
 package io.tidemark.node;
 
+import io.tidemark.clock.Ticker;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.tidemark.core.fault.Fault;
@@ -63,7 +64,7 @@ public final class Serving implements IdIssuing {
   private final MeterRegistry registry;
   private final FaultHandler faults;
   private final InstantSource wall;
-  private final LongSupplier nanos;
+  private final Ticker ticker;
   private final ScheduledExecutorService scheduler;
   private final AppliedWatch applied;
   private final LocalMember member;
@@ -83,7 +84,7 @@ public final class Serving implements IdIssuing {
     this.registry = environment.registry();
     this.faults = environment.faults();
     this.wall = environment.wall();
-    this.nanos = environment.ticker();
+    this.ticker = environment.ticker();
     this.scheduler = scheduler;
     this.applied = applied;
     this.member = member;
@@ -204,7 +205,7 @@ public final class Serving implements IdIssuing {
       return heldTime.windowlessReason();
     }
     // Early, so that a load balancer moves away before requests are refused.
-    return parts.issuance.confirmation().endsSoon(nanos.getAsLong()) ? UNCONFIRMED : "";
+    return parts.issuance.confirmation().endsSoon(ticker.nanos()) ? UNCONFIRMED : "";
   }
 
   /**
@@ -215,7 +216,7 @@ public final class Serving implements IdIssuing {
     if (!parts.issuance.isOpen()) {
       return notReadyReason();
     }
-    if (!parts.issuance.confirmation().isLive(nanos.getAsLong())) {
+    if (!parts.issuance.confirmation().isLive(ticker.nanos())) {
       return UNCONFIRMED;
     }
     return parts.issuance.hasWindow() ? "" : heldTime.windowlessReason();
@@ -234,7 +235,7 @@ public final class Serving implements IdIssuing {
     if (parts.backupThread != null) {
       parts.backupThread.shutdownNow();
     }
-    long deadline = nanos.getAsLong() + millisMax * 1_000_000;
+    long deadline = ticker.nanos() + millisMax * 1_000_000;
     parts.scans.close();
     parts.compensations.close();
     encryption.close();
@@ -277,13 +278,13 @@ public final class Serving implements IdIssuing {
     own.compareWith(member.read(View::cluster));
     new SequenceMeters(opened, member, new SequenceForecast(parts.printing, wall), wall)
         .register(registry);
-    TenantMeters tenants = new TenantMeters(registry, parts.survey::tenants, wall, nanos);
+    TenantMeters tenants = new TenantMeters(registry, parts.survey::tenants, wall, ticker);
     Recurring.run(
         scheduler,
         "measure quotas and keys",
         TenantMeters.POLL_MILLIS,
         () -> tenants.poll(Thread::startVirtualThread));
-    NamespaceMeters blocked = new NamespaceMeters(registry, parts.survey::risks, nanos);
+    NamespaceMeters blocked = new NamespaceMeters(registry, parts.survey::risks, ticker);
     Recurring.run(
         scheduler,
         "count blocked namespaces",

@@ -74,7 +74,7 @@ import io.tidemark.node.service.IdIssuing.BlockingRunner;
 import io.tidemark.node.service.IssueRequest;
 import io.tidemark.node.service.IssuedIds;
 import io.tidemark.node.service.request.JobThread;
-import io.tidemark.node.support.Ticker;
+import io.tidemark.clock.Ticker;
 import io.tidemark.node.support.outbound.OutboundTrust;
 import io.tidemark.node.tenant.TenantPurger;
 import io.tidemark.node.tenant.TenantService;
@@ -114,7 +114,7 @@ final class ServingComponents {
   private final ReplicatedLog log;
   private final EncryptionComponents encryption;
   private final InstantSource wall;
-  private final Ticker nanos;
+  private final Ticker ticker;
 
   ServingComponents(
       NodeConfig config,
@@ -130,7 +130,7 @@ final class ServingComponents {
     MeterRegistry registry = environment.registry();
     FaultHandler faults = environment.faults();
     this.wall = environment.wall();
-    this.nanos = environment.ticker();
+    this.ticker = environment.ticker();
     this.member = member;
     this.scans = environment.load().scans();
     StateReader state = member;
@@ -138,26 +138,26 @@ final class ServingComponents {
     SecureRandom random = new SecureRandom();
     this.log = member;
     VoterClocks clocks =
-        new VoterClocks(name, peers::voterClocks, peers::heartbeatClocks, wall, nanos);
-    this.clockJumps = new ClockJumps(wall, nanos);
+        new VoterClocks(name, peers::voterClocks, peers::heartbeatClocks, wall, ticker);
+    this.clockJumps = new ClockJumps(wall, ticker);
     ReadGate readGate = new ReadGate(state);
     this.proposer =
         new Proposer(
             readGate.watching(
                 new AdaptiveTimeoutLog(
-                    new ClockCarryingLog(log, clocks, clockJumps, nanos),
+                    new ClockCarryingLog(log, clocks, clockJumps, ticker),
                     member::appliedIndex,
                     limits,
-                    nanos)),
+                    ticker)),
             name,
             wall,
-            nanos,
+            ticker,
             limits,
             faults,
             random.nextLong() >>> 2,
             BatchTimer.SYSTEM);
     this.extraReports =
-        new ExtraClockReports(name, proposer, state, () -> name.equals(log.leader()), nanos);
+        new ExtraClockReports(name, proposer, state, () -> name.equals(log.leader()), ticker);
     boolean automatic = config.upgrade() == UpgradeMode.AUTOMATIC;
     HeldLevel held = new HeldLevel(log, state, scheduler);
     this.minimumLevel = new MinimumLevel(state, peers, proposer, faults, scheduler);
@@ -204,7 +204,7 @@ final class ServingComponents {
             leaderTracker,
             issuance.confirmation(),
             random,
-            nanos,
+            ticker,
             wall);
     this.purger = new TenantPurger(commands, state, () -> name.equals(log.leader()));
     this.compensations =
@@ -217,18 +217,18 @@ final class ServingComponents {
             new OutboundTrust(config.outboundCaFile()),
             wall,
             issuance.periodClock()::majorityMillis,
-            nanos);
+            ticker);
     this.shares =
         new TenantShares(
             state,
-            nanos,
+            ticker,
             count -> Thread.ofPlatform().daemon().name("tidemark-count").start(count));
     ClusterState cluster = new ClusterState(state, log, leaderTracker).behind(readGate, proposer);
     this.services = createServices(config, commands, cluster, clocks, random);
     this.automaticUpgrade =
         new AutomaticUpgrade(
             services.upgrades(), state, () -> automatic && name.equals(log.leader()));
-    this.survey = new StateSurvey(state, scans, new SequenceForecast(printing, wall), wall, nanos);
+    this.survey = new StateSurvey(state, scans, new SequenceForecast(printing, wall), wall, ticker);
     ArchiveMeters.register(registry, state, member.archive(), wall);
     applied.setAuthorizer(access.authorizer());
     DocumentIssuing documents = new DocumentIssuing(issuance.service(), cluster, printing);
@@ -257,7 +257,7 @@ final class ServingComponents {
             commands, cluster, shares, disk, printing, random::nextLong, this::issueUnguarded);
     // Operators need these services while the archive is down, and they hand out no IDs.
     ClusterState ungated = cluster.ungated();
-    ArchiveService archive = new ArchiveService(commands, ungated, member.archive(), nanos);
+    ArchiveService archive = new ArchiveService(commands, ungated, member.archive(), ticker);
     return new ServiceSet(
         new NamespaceService(commands, peers, cluster, scans, limits, wall, printing),
         new MarkService(commands, peers, cluster, shares, disk, wall, printing),
@@ -267,13 +267,13 @@ final class ServingComponents {
         new ImportService(commands, cluster, shares, disk, printing),
         new GuardedTransactions(transactions, access.authorizer()),
         new GapService(commands, cluster, scans, printing),
-        new LeaseService(commands, cluster, shares, clocks, nanos),
-        new EventService(commands, cluster, access.tokens()::signCheckpoint, nanos),
+        new LeaseService(commands, cluster, shares, clocks, ticker),
+        new EventService(commands, cluster, access.tokens()::signCheckpoint, ticker),
         new SearchService(cluster, scans, decoding, printing),
         new OperationsService(
-            commands, log, peers, leaderTracker, nanos, limits.get(Limit.DRAIN_MILLIS_MAX)),
+            commands, log, peers, leaderTracker, ticker, limits.get(Limit.DRAIN_MILLIS_MAX)),
         new UpgradeService(commands, ungated, peers),
-        new MembershipService(extraReports.around(member.roster()), log, leaderTracker, nanos),
+        new MembershipService(extraReports.around(member.roster()), log, leaderTracker, ticker),
         new LimitService(commands, ungated),
         new TimeService(commands, ungated),
         archive,
@@ -283,7 +283,7 @@ final class ServingComponents {
             member::openBackup,
             NodeFile.BACKUP_WORK.in(config.dataDir()),
             disk::reserveBytes,
-            new BackupRecorder(commands, nanos)),
+            new BackupRecorder(commands, ticker)),
         access.accessControl(),
         new TenantService(commands, ungated, access.accessControl()::inForce),
         access.tokens(),

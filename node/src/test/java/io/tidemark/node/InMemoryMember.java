@@ -1,5 +1,6 @@
 package io.tidemark.node;
 
+import io.tidemark.clock.Ticker;
 import io.tidemark.core.access.RootKey;
 import io.tidemark.core.access.TokenIssuerName;
 import io.tidemark.core.command.Command;
@@ -85,8 +86,8 @@ public final class InMemoryMember implements LocalMember {
 
   private final String processNonce = UUID.randomUUID().toString();
 
-  InMemoryMember(Store state, LongSupplier nanos) {
-    log = FakeLog.alone(state, nanos);
+  InMemoryMember(Store state, Ticker ticker) {
+    log = FakeLog.alone(state, ticker);
   }
 
   @Override

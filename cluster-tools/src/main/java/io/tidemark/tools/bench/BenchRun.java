@@ -1,5 +1,6 @@
 package io.tidemark.tools.bench;
 
+import io.tidemark.clock.Ticker;
 import io.tidemark.tools.client.ApiResult;
 import io.tidemark.tools.client.Endpoint;
 import java.io.IOException;
@@ -37,7 +38,7 @@ final class BenchRun {
   private static final long PROGRESS_MILLIS = 1_000;
 
   private final BenchPlan plan;
-  private final LongSupplier nanos;
+  private final Ticker ticker;
   private final Consumer<String> progress;
   private final BenchTally tally;
   private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
@@ -51,14 +52,14 @@ final class BenchRun {
    *
    * @param progress receives one line per second
    */
-  BenchRun(BenchPlan plan, LongSupplier nanos, Consumer<String> progress) {
+  BenchRun(BenchPlan plan, Ticker ticker, Consumer<String> progress) {
     this.plan = plan;
     this.http = client(threads, plan); // Slow, so do it before the clock starts.
-    this.nanos = nanos;
+    this.ticker = ticker;
     this.progress = progress;
     this.tally = new BenchTally(new IdLedger(plan.idsMax()));
     this.schedule =
-        new BenchSchedule(nanos, plan.warmUp().plus(plan.duration()).toNanos(), plan.rate());
+        new BenchSchedule(ticker, plan.warmUp().plus(plan.duration()).toNanos(), plan.rate());
     this.measuredFrom = schedule.startNanos() + plan.warmUp().toNanos();
   }
 
@@ -86,12 +87,12 @@ final class BenchRun {
               }
             });
       }
-      long last = nanos.getAsLong();
+      long last = ticker.nanos();
       while (!running.await(PROGRESS_MILLIS, TimeUnit.MILLISECONDS)) {
         last = reportProgress(last);
       }
     }
-    long end = nanos.getAsLong();
+    long end = ticker.nanos();
     tally.takeInterval();
     return Math.max(0, end - measuredFrom);
   }
@@ -127,7 +128,7 @@ final class BenchRun {
     for (long at = schedule.nextNanos();
         at != BenchSchedule.END && !full;
         at = schedule.nextNanos()) {
-      for (long left = at - nanos.getAsLong(); left > 0; left = at - nanos.getAsLong()) {
+      for (long left = at - ticker.nanos(); left > 0; left = at - ticker.nanos()) {
         LockSupport.parkNanos(left);
       }
       try {
@@ -147,7 +148,7 @@ final class BenchRun {
   }
 
   private void record(HttpResponse<String> response, long at) {
-    long done = nanos.getAsLong();
+    long done = ticker.nanos();
     if (response.statusCode() != 200) {
       tally.failed("status " + response.statusCode() + reasonOfDenial(response));
       return;
@@ -182,7 +183,7 @@ final class BenchRun {
   }
 
   private long reportProgress(long lastNanos) {
-    long now = nanos.getAsLong();
+    long now = ticker.nanos();
     long seconds = (now - schedule.startNanos()) / 1_000_000_000;
     Histogram interval = tally.takeInterval();
     progress.accept(

@@ -1,5 +1,6 @@
 package io.tidemark.tools.bench;
 
+import io.tidemark.clock.Ticker;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
 
@@ -8,7 +9,7 @@ final class BenchSchedule {
   /** Returned instead of a time when the schedule has ended. */
   static final long END = Long.MIN_VALUE;
 
-  private final LongSupplier nanos;
+  private final Ticker ticker;
   private final long startNanos;
   private final long lengthNanos;
   private final double rate;
@@ -19,9 +20,9 @@ final class BenchSchedule {
    *
    * @param rate requests per second, or 0 to send without delay
    */
-  BenchSchedule(LongSupplier nanos, long lengthNanos, double rate) {
-    this.nanos = nanos;
-    this.startNanos = nanos.getAsLong();
+  BenchSchedule(Ticker ticker, long lengthNanos, double rate) {
+    this.ticker = ticker;
+    this.startNanos = ticker.nanos();
     this.lengthNanos = lengthNanos;
     this.rate = rate;
   }
@@ -36,7 +37,7 @@ final class BenchSchedule {
    */
   long nextNanos() {
     long elapsed =
-        rate > 0 ? (long) (next.getAndIncrement() * (1e9 / rate)) : nanos.getAsLong() - startNanos;
+        rate > 0 ? (long) (next.getAndIncrement() * (1e9 / rate)) : ticker.nanos() - startNanos;
     return elapsed < lengthNanos ? startNanos + elapsed : END;
   }
 }

@@ -1,5 +1,6 @@
 package io.tidemark.tools.bench;
 
+import io.tidemark.clock.Ticker;
 import com.sun.management.OperatingSystemMXBean;
 import java.lang.management.ManagementFactory;
 import java.util.function.LongSupplier;
@@ -8,23 +9,23 @@ import java.util.function.LongSupplier;
 final class CpuUsage {
   private final OperatingSystemMXBean system =
       ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class);
-  private final LongSupplier nanos;
+  private final Ticker ticker;
   private final long startNanos;
   private final long startProcessorNanos;
 
-  private CpuUsage(LongSupplier nanos) {
-    this.nanos = nanos;
-    this.startNanos = nanos.getAsLong();
+  private CpuUsage(Ticker ticker) {
+    this.ticker = ticker;
+    this.startNanos = ticker.nanos();
     this.startProcessorNanos = system.getProcessCpuTime();
   }
 
-  static CpuUsage start(LongSupplier nanos) {
-    return new CpuUsage(nanos);
+  static CpuUsage start(Ticker ticker) {
+    return new CpuUsage(ticker);
   }
 
   /** Returns the fraction of all CPUs used since the start, from 0 to 1. */
   double share() {
-    double elapsed = Math.max(1, nanos.getAsLong() - startNanos);
+    double elapsed = Math.max(1, ticker.nanos() - startNanos);
     return (system.getProcessCpuTime() - startProcessorNanos)
         / elapsed
         / system.getAvailableProcessors();

@@ -1,5 +1,6 @@
 package io.tidemark.tools.cluster;
 
+import io.tidemark.clock.Ticker;
 import io.tidemark.findings.ClusterChecks;
 import io.tidemark.http.api.ProblemDetails;
 import io.tidemark.http.api.cluster.AddRequest;
@@ -40,7 +41,7 @@ final class MemberSteps {
 
   private final CommandSpec spec;
   private final ClientOptions client;
-  private final LongSupplier nanos;
+  private final Ticker ticker;
   private final long waitNanos;
   private long deadlineNanos;
   private boolean extensible;
@@ -60,12 +61,12 @@ final class MemberSteps {
     record Failed(int exitCode) implements Ended {}
   }
 
-  MemberSteps(CommandSpec spec, ClientOptions client, Duration wait, LongSupplier nanos) {
+  MemberSteps(CommandSpec spec, ClientOptions client, Duration wait, Ticker ticker) {
     this.spec = spec;
     this.client = client;
-    this.nanos = nanos;
+    this.ticker = ticker;
     this.waitNanos = wait.toNanos();
-    this.deadlineNanos = nanos.getAsLong() + waitNanos;
+    this.deadlineNanos = ticker.nanos() + waitNanos;
     ParseResult arguments = spec.commandLine().getParseResult();
     this.extensible = arguments == null || !arguments.hasMatchedOption("--wait");
   }
@@ -189,7 +190,7 @@ final class MemberSteps {
       boolean notReady = problem.map(ProblemDetails::code).orElse("").equals(NOT_READY);
       if (response.status() == 202 && extensible) {
         begun = true;
-        deadlineNanos = nanos.getAsLong() + waitNanos;
+        deadlineNanos = ticker.nanos() + waitNanos;
       } else if (begun && notReady) {
         extensible = false;
       }
@@ -218,7 +219,7 @@ final class MemberSteps {
   boolean waited(String reason) {
     boolean isNew = !reason.equals(waitingFor);
     waitingFor = reason;
-    if (nanos.getAsLong() + TimeUnit.MILLISECONDS.toNanos(PAUSE_MILLIS) > deadlineNanos) {
+    if (ticker.nanos() + TimeUnit.MILLISECONDS.toNanos(PAUSE_MILLIS) > deadlineNanos) {
       return false;
     }
     if (isNew) {

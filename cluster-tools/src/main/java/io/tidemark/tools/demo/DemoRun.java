@@ -1,5 +1,6 @@
 package io.tidemark.tools.demo;
 
+import io.tidemark.clock.Ticker;
 import io.tidemark.node.cluster.process.HeldTimeWatch;
 import io.tidemark.server.command.ExitCode;
 import io.tidemark.tools.client.ApiCall;
@@ -39,24 +40,24 @@ final class DemoRun {
   private final DemoLauncher launcher;
   private final DemoScreen screen;
   private final DemoSetup setup;
-  private final LongSupplier nanos;
+  private final Ticker ticker;
   private final BlockingQueue<Event> events = new LinkedBlockingQueue<>();
   private final Map<DemoNode, Process> processes = new LinkedHashMap<>();
 
   /**
-   * @param nanos a monotonic clock
+   * @param ticker a monotonic clock
    */
   DemoRun(
       List<DemoNode> nodes,
       DemoLauncher launcher,
       DemoScreen screen,
       DemoSetup setup,
-      LongSupplier nanos) {
+      Ticker ticker) {
     this.nodes = List.copyOf(nodes);
     this.launcher = launcher;
     this.screen = screen;
     this.setup = setup;
-    this.nanos = nanos;
+    this.ticker = ticker;
   }
 
   /**
@@ -119,7 +120,7 @@ final class DemoRun {
 
   /** Waits for all nodes to become ready. Returns false if one exits or the wait times out. */
   private boolean awaitReady(DemoDirectory directory) throws InterruptedException {
-    long started = nanos.getAsLong();
+    long started = ticker.nanos();
     Set<DemoNode> waiting = new LinkedHashSet<>(nodes);
     while (!waiting.isEmpty()) {
       Event event = events.poll(POLL_MILLIS, TimeUnit.MILLISECONDS);
@@ -131,7 +132,7 @@ final class DemoRun {
         events.add(event);
         return true;
       }
-      long elapsedMillis = TimeUnit.NANOSECONDS.toMillis(nanos.getAsLong() - started);
+      long elapsedMillis = TimeUnit.NANOSECONDS.toMillis(ticker.nanos() - started);
       for (DemoNode node : List.copyOf(waiting)) {
         if (!(readiness(node) instanceof ApiResult.Response response)) {
           continue;
@@ -213,9 +214,9 @@ final class DemoRun {
   private void stopAll() throws InterruptedException {
     List<Process> alive = processes.values().stream().filter(Process::isAlive).toList();
     alive.forEach(process -> process.toHandle().destroy());
-    long deadline = nanos.getAsLong() + TimeUnit.MILLISECONDS.toNanos(GRACEFUL_MILLIS_MAX);
+    long deadline = ticker.nanos() + TimeUnit.MILLISECONDS.toNanos(GRACEFUL_MILLIS_MAX);
     for (Process process : alive) {
-      long left = Math.max(0, deadline - nanos.getAsLong());
+      long left = Math.max(0, deadline - ticker.nanos());
       if (!process.waitFor(left, TimeUnit.NANOSECONDS)) {
         screen.say("%s did not stop in time; killed".formatted(nameOf(process)));
         process.toHandle().destroyForcibly();

@@ -1,5 +1,6 @@
 package io.tidemark.tools.ship;
 
+import io.tidemark.clock.Ticker;
 import java.time.Duration;
 import java.util.OptionalLong;
 import java.util.function.LongSupplier;
@@ -10,29 +11,29 @@ final class Progress {
   /** Well above the default timeouts of all targets. */
   static final Duration STEP_MAX = Duration.ofMinutes(15);
 
-  private final LongSupplier nanos;
+  private final Ticker ticker;
   private volatile long stepNanos;
   private volatile OptionalLong caughtUpNanos = OptionalLong.empty();
   private volatile OptionalLong lossNanos = OptionalLong.empty();
 
-  Progress(LongSupplier nanos) {
-    this.nanos = nanos;
-    this.stepNanos = nanos.getAsLong();
+  Progress(Ticker ticker) {
+    this.ticker = ticker;
+    this.stepNanos = ticker.nanos();
   }
 
   /** Records that an attempt has ended, even in failure: a restart wouldn't cure an outage. */
   void stepped() {
-    stepNanos = nanos.getAsLong();
+    stepNanos = ticker.nanos();
   }
 
   /** Records that the target has the newest event. */
   void caughtUp() {
-    caughtUpNanos = OptionalLong.of(nanos.getAsLong());
+    caughtUpNanos = OptionalLong.of(ticker.nanos());
   }
 
   /** Records that events expired before they were shipped. */
   void lost() {
-    lossNanos = OptionalLong.of(nanos.getAsLong());
+    lossNanos = OptionalLong.of(ticker.nanos());
   }
 
   boolean hasLost() {
@@ -40,7 +41,7 @@ final class Progress {
   }
 
   boolean isHung() {
-    return nanos.getAsLong() - stepNanos > STEP_MAX.toNanos();
+    return ticker.nanos() - stepNanos > STEP_MAX.toNanos();
   }
 
   /** Returns Prometheus' text format. The lag starts infinite, so that restarts can't hide it. */
@@ -59,6 +60,6 @@ final class Progress {
   private String secondsSince(OptionalLong then) {
     return then.isEmpty()
         ? "+Inf"
-        : Long.toString(Duration.ofNanos(nanos.getAsLong() - then.getAsLong()).toSeconds());
+        : Long.toString(Duration.ofNanos(ticker.nanos() - then.getAsLong()).toSeconds());
   }
 }

@@ -3,6 +3,7 @@ package io.tidemark.tools.cluster;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 
+import io.tidemark.clock.Ticker;
 import io.tidemark.server.FakeNode;
 import io.tidemark.server.command.ExitCode;
 import io.tidemark.tools.client.ClientOptions;
@@ -44,8 +45,8 @@ final class MemberStepsTest {
     Options options = new Options();
     CommandLine line = new CommandLine(options).setErr(new PrintWriter(Writer.nullWriter()));
     line.parseArgs(arguments);
-    LongSupplier nanos = () -> TimeUnit.MINUTES.toNanos(11L * node.calls().size());
-    return new MemberSteps(line.getCommandSpec(), options.client, options.member.duration(), nanos)
+    Ticker ticker = () -> TimeUnit.MINUTES.toNanos(11L * node.calls().size());
+    return new MemberSteps(line.getCommandSpec(), options.client, options.member.duration(), ticker)
         .add("n4", "h4:7400", false, 7);
   }
 }

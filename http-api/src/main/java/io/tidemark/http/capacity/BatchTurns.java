@@ -1,5 +1,6 @@
 package io.tidemark.http.capacity;
 
+import io.tidemark.clock.Ticker;
 import io.tidemark.http.capacity.WaitingRequests.Kind;
 import io.tidemark.node.service.request.Caller;
 import io.tidemark.node.service.request.RunningRequest;
@@ -55,7 +56,7 @@ public final class BatchTurns {
   private final TenantRotation<Ticket> queue = new TenantRotation<>();
   private final WaitingRequests waiting;
   private final Executor afterSockets;
-  private final LongSupplier nanos;
+  private final Ticker ticker;
 
   /** Whether batches have run since the loop last read all its sockets. */
   private boolean inRound;
@@ -67,10 +68,10 @@ public final class BatchTurns {
    *
    * @param afterSockets runs a task on the loop, once that has read its sockets
    */
-  BatchTurns(WaitingRequests waiting, Executor afterSockets, LongSupplier nanos) {
+  BatchTurns(WaitingRequests waiting, Executor afterSockets, Ticker ticker) {
     this.waiting = waiting;
     this.afterSockets = afterSockets;
-    this.nanos = nanos;
+    this.ticker = ticker;
   }
 
   /** Returns whether a batch may run now. Otherwise it must {@link #await} its turn. */
@@ -80,14 +81,14 @@ public final class BatchTurns {
 
   /** Queues a batch that {@link #mayRun} has just turned away. */
   public Ticket await(Caller caller, Batch batch) {
-    Ticket ticket = new Ticket(caller, batch, nanos.getAsLong());
+    Ticket ticket = new Ticket(caller, batch, ticker.nanos());
     queue.addLast(Holder.of(caller), ticket);
     return ticket;
   }
 
   /** Returns how long this round has lasted, and starts one if there is none. */
   private long roundNanos() {
-    long now = nanos.getAsLong();
+    long now = ticker.nanos();
     if (!inRound) {
       inRound = true;
       roundStartNanos = now;
@@ -101,7 +102,7 @@ public final class BatchTurns {
     while (!queue.isEmpty() && roundNanos() < SLICE.toNanos()) {
       Ticket next = queue.poll();
       if (next != null) {
-        boolean inTime = nanos.getAsLong() - next.queuedNanos < Turns.WAIT_MAX.toNanos();
+        boolean inTime = ticker.nanos() - next.queuedNanos < Turns.WAIT_MAX.toNanos();
         if (!inTime) {
           waiting.refuse(next.caller, Kind.BATCH, RunningRequest.LATE);
         }

@@ -4,7 +4,7 @@ import io.micronaut.http.HttpRequest;
 import io.micronaut.http.HttpRequestWrapper;
 import io.tidemark.http.problem.HttpProblems;
 import io.tidemark.node.service.request.RequestContext;
-import io.tidemark.node.support.Ticker;
+import io.tidemark.clock.Ticker;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 

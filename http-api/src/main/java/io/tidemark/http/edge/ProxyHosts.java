@@ -1,5 +1,6 @@
 package io.tidemark.http.edge;
 
+import io.tidemark.clock.Ticker;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.time.Duration;
@@ -32,21 +33,21 @@ final class ProxyHosts {
 
   private final List<String> names;
   private final Function<String, List<InetAddress>> resolver;
-  private final LongSupplier nanos;
+  private final Ticker ticker;
   private final AtomicBoolean requested = new AtomicBoolean(true);
   private final AtomicLong nextWarningNanos;
   private volatile Found found = new Found(Set.of(), 0, 0);
   private volatile boolean stopped;
 
-  ProxyHosts(List<String> names, Function<String, List<InetAddress>> resolver, LongSupplier nanos) {
+  ProxyHosts(List<String> names, Function<String, List<InetAddress>> resolver, Ticker ticker) {
     this.names = List.copyOf(names);
     this.resolver = resolver;
-    this.nanos = nanos;
-    this.nextWarningNanos = new AtomicLong(nanos.getAsLong());
+    this.ticker = ticker;
+    this.nextWarningNanos = new AtomicLong(ticker.nanos());
   }
 
-  static ProxyHosts start(List<String> names, LongSupplier nanos) {
-    ProxyHosts hosts = new ProxyHosts(names, ProxyHosts::resolve, nanos);
+  static ProxyHosts start(List<String> names, Ticker ticker) {
+    ProxyHosts hosts = new ProxyHosts(names, ProxyHosts::resolve, ticker);
     Thread.ofPlatform().name("tidemark-proxy-names").daemon().start(hosts::refreshUntilStopped);
     return hosts;
   }
@@ -69,7 +70,7 @@ final class ProxyHosts {
   /** Requests a lookup, because a proxy has called from an address that no name is known for. */
   void reportUnknown(InetAddress proxy) {
     requested.set(true);
-    long now = nanos.getAsLong();
+    long now = ticker.nanos();
     long due = nextWarningNanos.get();
     if (now - due >= 0 && nextWarningNanos.compareAndSet(due, now + WARNING_INTERVAL_NANOS)) {
       LOG.warn(
@@ -83,7 +84,7 @@ final class ProxyHosts {
   /** Waits for the name server. */
   void refresh() {
     if (requested.getAndSet(false) || !found.addresses().isEmpty()) {
-      long began = nanos.getAsLong();
+      long began = ticker.nanos();
       Set<InetAddress> addresses =
           names.stream().map(resolver).flatMap(List::stream).collect(Collectors.toSet());
       // Skips the generation that stands for the expiry of the previous result.
@@ -93,7 +94,7 @@ final class ProxyHosts {
   }
 
   private boolean hasExpired(Found result) {
-    return !result.addresses().isEmpty() && nanos.getAsLong() - result.atNanos() >= AGE_NANOS_MAX;
+    return !result.addresses().isEmpty() && ticker.nanos() - result.atNanos() >= AGE_NANOS_MAX;
   }
 
   private void refreshUntilStopped() {

@@ -22,7 +22,7 @@ import io.tidemark.node.service.request.ProblemException;
 import io.tidemark.node.service.request.Requester;
 import io.tidemark.node.service.request.Requester.Work;
 import io.tidemark.node.service.request.RunningRequest;
-import io.tidemark.node.support.Ticker;
+import io.tidemark.clock.Ticker;
 import jakarta.inject.Singleton;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;

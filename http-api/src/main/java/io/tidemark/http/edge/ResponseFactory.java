@@ -14,7 +14,7 @@ import io.netty.channel.ChannelOption;
 import io.tidemark.http.json.ApiJson;
 import io.tidemark.http.problem.HttpProblems;
 import io.tidemark.node.service.request.Problem;
-import io.tidemark.node.support.Ticker;
+import io.tidemark.clock.Ticker;
 import jakarta.inject.Singleton;
 import java.io.FilterInputStream;
 import java.io.IOException;

@@ -1,5 +1,6 @@
 package io.tidemark.http.edge;
 
+import io.tidemark.clock.Ticker;
 import io.netty.handler.codec.http.EmptyHttpHeaders;
 import io.netty.handler.codec.http.HttpHeaders;
 import io.netty.util.AsciiString;
@@ -56,9 +57,9 @@ public final class TrustedProxies {
   }
 
   /** Resolves the list's names, if it has any, in the background until {@link #stop}. */
-  public static TrustedProxies start(ProxyList list, LongSupplier nanos) {
+  public static TrustedProxies start(ProxyList list, Ticker ticker) {
     return new TrustedProxies(
-        list.networks(), list.hosts().isEmpty() ? null : ProxyHosts.start(list.hosts(), nanos));
+        list.networks(), list.hosts().isEmpty() ? null : ProxyHosts.start(list.hosts(), ticker));
   }
 
   public void stop() {

@@ -12,7 +12,7 @@ import io.tidemark.node.service.request.Problem;
 import io.tidemark.node.service.request.ProblemException;
 import io.tidemark.node.service.request.RequestContext;
 import io.tidemark.node.service.request.Requester.Work;
-import io.tidemark.node.support.Ticker;
+import io.tidemark.clock.Ticker;
 import jakarta.annotation.PreDestroy;
 import jakarta.inject.Singleton;
 import java.io.IOException;

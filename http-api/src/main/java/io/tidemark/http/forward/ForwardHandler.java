@@ -36,7 +36,7 @@ import io.tidemark.http.edge.TraceContext;
 import io.tidemark.http.problem.HttpProblems;
 import io.tidemark.http.problem.ServerLimits;
 import io.tidemark.node.service.request.Problem;
-import io.tidemark.node.support.Ticker;
+import io.tidemark.clock.Ticker;
 import java.io.ByteArrayOutputStream;
 import java.net.InetAddress;
 import java.net.URI;

@@ -22,7 +22,7 @@ import io.tidemark.http.problem.HttpProblems;
 import io.tidemark.node.service.request.Problem;
 import io.tidemark.node.service.request.ProblemException;
 import io.tidemark.node.service.request.RunningRequest;
-import io.tidemark.node.support.Ticker;
+import io.tidemark.clock.Ticker;
 import java.util.ArrayDeque;
 import org.jspecify.annotations.Nullable;
 

@@ -19,7 +19,7 @@ import io.tidemark.http.edge.RequestIds;
 import io.tidemark.http.forward.ForwardHandler;
 import io.tidemark.http.forward.Forwarder;
 import io.tidemark.node.service.IdIssuing;
-import io.tidemark.node.support.Ticker;
+import io.tidemark.clock.Ticker;
 import java.time.InstantSource;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;

@@ -29,7 +29,7 @@ import io.tidemark.node.service.request.Requester;
 import io.tidemark.node.service.request.Requester.Work;
 import io.tidemark.node.service.request.Result;
 import io.tidemark.node.service.request.RunningRequest;
-import io.tidemark.node.support.Ticker;
+import io.tidemark.clock.Ticker;
 import io.tidemark.node.support.failure.Causes;
 import java.nio.charset.StandardCharsets;
 import java.time.format.DateTimeFormatter;

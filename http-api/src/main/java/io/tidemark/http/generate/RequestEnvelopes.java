@@ -11,7 +11,7 @@ import io.tidemark.http.edge.ForeignPages;
 import io.tidemark.http.edge.RequestContexts;
 import io.tidemark.http.edge.RequestIds;
 import io.tidemark.node.service.request.Problem;
-import io.tidemark.node.support.Ticker;
+import io.tidemark.clock.Ticker;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 

@@ -5,7 +5,7 @@ import io.netty.channel.ChannelHandlerContext;
 import io.netty.handler.codec.http.FullHttpResponse;
 import io.tidemark.http.edge.AccessLog;
 import io.tidemark.node.service.IssueRequest;
-import io.tidemark.node.support.Ticker;
+import io.tidemark.clock.Ticker;
 import java.util.ArrayDeque;
 import org.jspecify.annotations.Nullable;
 

@@ -1,5 +1,6 @@
 package io.tidemark.node.access;
 
+import io.tidemark.clock.Ticker;
 import io.tidemark.core.access.TokenIssuerName;
 import io.tidemark.node.cluster.peer.Peers;
 import io.tidemark.node.config.HostPort;
@@ -54,7 +55,7 @@ public final class AccessComponents {
       LeaderTracker leaderTracker,
       Confirmation confirmation,
       SecureRandom random,
-      LongSupplier nanos,
+      Ticker ticker,
       InstantSource wall) {
     QuorumRead quorum = new QuorumRead(log, leaderTracker);
     // Without a read gate, so that an operator can authenticate while the archive is down.
@@ -66,7 +67,7 @@ public final class AccessComponents {
         Authorization.ofMember(
             known,
             tokenState,
-            new Authorization.Cluster(commands, quorum, leaderTracker, confirmation, nanos, wall));
+            new Authorization.Cluster(commands, quorum, leaderTracker, confirmation, ticker, wall));
     this.authorizer = authorization.authorizer();
     this.accessControl =
         new AccessControlService(
@@ -91,7 +92,7 @@ public final class AccessComponents {
                 () -> config.name().equals(log.leader()),
                 fetch,
                 proposer,
-                nanos);
+                ticker);
   }
 
   public Authorizer authorizer() {

@@ -1,5 +1,6 @@
 package io.tidemark.node.access;
 
+import io.tidemark.clock.Ticker;
 import io.tidemark.access.AccessKeyId;
 import io.tidemark.access.AccessMode;
 import io.tidemark.access.ApiKeyText;
@@ -60,7 +61,7 @@ final class Authenticator {
   private final AccessState state;
   private final TokenVerifier tokens;
   private final Quotas allowances;
-  private final LongSupplier nanos;
+  private final Ticker ticker;
   private final Set<AccessKeyId> used = ConcurrentHashMap.newKeySet();
   private volatile Settings settings;
 
@@ -87,13 +88,13 @@ final class Authenticator {
   /**
    * Creates an empty cache over this node's applied state.
    *
-   * @param nanos monotonic clock
+   * @param ticker monotonic clock
    */
-  Authenticator(AccessState state, TokenVerifier tokens, Quotas allowances, LongSupplier nanos) {
+  Authenticator(AccessState state, TokenVerifier tokens, Quotas allowances, Ticker ticker) {
     this.state = state;
     this.tokens = tokens;
     this.allowances = allowances;
-    this.nanos = nanos;
+    this.ticker = ticker;
     this.settings = new Settings(state.access().mode(), 0);
   }
 
@@ -149,7 +150,7 @@ final class Authenticator {
     if (known == null
         || known.generation() != now.generation()
         || (!known.caller().fault().isEmpty()
-            && known.invalidUntilNanos() - nanos.getAsLong() <= 0)) {
+            && known.invalidUntilNanos() - ticker.nanos() <= 0)) {
       known = lookUp(text, false);
     }
     return known == null ? null : callerOf(credential, known, now);
@@ -302,7 +303,7 @@ final class Authenticator {
         Caller.unknown(open, fault, ""),
         List.of(),
         now.generation(),
-        nanos.getAsLong() + INVALID_CACHE_NANOS);
+        ticker.nanos() + INVALID_CACHE_NANOS);
   }
 
   private Cached cache(String text, Cached known) {

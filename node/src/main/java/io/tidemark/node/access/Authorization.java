@@ -1,5 +1,6 @@
 package io.tidemark.node.access;
 
+import io.tidemark.clock.Ticker;
 import io.tidemark.access.AccessMode;
 import io.tidemark.core.access.AccessCommand;
 import io.tidemark.core.access.AccessOutcome;
@@ -45,7 +46,7 @@ public final class Authorization {
       QuorumRead quorumRead,
       LeaderTracker leaderTracker,
       Confirmation confirmation,
-      LongSupplier nanos,
+      Ticker ticker,
       InstantSource wall) {}
 
   private Authorization(
@@ -57,10 +58,10 @@ public final class Authorization {
             known,
             tokens,
             () -> cluster.quorumRead().confirm(cluster.leaderTracker().deadlineNanos()),
-            freshness(cluster.confirmation(), cluster.leaderTracker(), cluster.nanos()),
+            freshness(cluster.confirmation(), cluster.leaderTracker(), cluster.ticker()),
             tenant -> shares(cluster.commands(), tenant),
             lookupsPerSecondMax,
-            cluster.nanos(),
+            cluster.ticker(),
             cluster.wall());
   }
 
@@ -136,11 +137,11 @@ public final class Authorization {
   }
 
   private static Freshness freshness(
-      Confirmation confirmation, LeaderTracker leaderTracker, LongSupplier nanos) {
+      Confirmation confirmation, LeaderTracker leaderTracker, Ticker ticker) {
     return new Freshness() {
       @Override
       public boolean isLive() {
-        return confirmation.isLive(nanos.getAsLong());
+        return confirmation.isLive(ticker.nanos());
       }
 
       @Override

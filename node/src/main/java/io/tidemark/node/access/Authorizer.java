@@ -1,5 +1,6 @@
 package io.tidemark.node.access;
 
+import io.tidemark.clock.Ticker;
 import io.tidemark.access.AccessKeyId;
 import io.tidemark.access.AccessMode;
 import io.tidemark.access.Permission;
@@ -73,7 +74,7 @@ public final class Authorizer implements Admission {
    * @param tokens the applied state about tokens
    * @param read performs a blocking linearizable read; returns null, or why it failed
    * @param shares reserves shares of a tenant's daily quota
-   * @param nanos monotonic clock
+   * @param ticker monotonic clock
    */
   Authorizer(
       AccessState state,
@@ -82,17 +83,17 @@ public final class Authorizer implements Admission {
       Freshness freshness,
       Function<TenantId, DailyQuota.Shares> shares,
       int lookupsPerSecondMax,
-      LongSupplier nanos,
+      Ticker ticker,
       InstantSource wall) {
     this.state = state;
-    this.unknownKeys = new UnknownKeys(nanos);
+    this.unknownKeys = new UnknownKeys(ticker);
     this.tokens = new TokenVerifier(state, tokens, unknownKeys);
     this.read = read;
     this.freshness = freshness;
-    this.allowances = new Quotas(shares, state::replicatedMillis, nanos);
-    this.callers = new Authenticator(state, this.tokens, allowances, nanos);
+    this.allowances = new Quotas(shares, state::replicatedMillis, ticker);
+    this.callers = new Authenticator(state, this.tokens, allowances, ticker);
     this.denials = new Denials(wall);
-    this.lookups = new LookupLimiter(lookupsPerSecondMax, nanos);
+    this.lookups = new LookupLimiter(lookupsPerSecondMax, ticker);
     this.isNew = state.replicatedMillis() == 0;
   }
 

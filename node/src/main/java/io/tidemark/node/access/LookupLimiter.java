@@ -1,5 +1,6 @@
 package io.tidemark.node.access;
 
+import io.tidemark.clock.Ticker;
 import java.util.function.LongSupplier;
 
 /**
@@ -17,19 +18,19 @@ final class LookupLimiter {
   private static final long SECOND_NANOS = 1_000_000_000;
 
   private final int perSecondMax;
-  private final LongSupplier nanos;
+  private final Ticker ticker;
   private long secondBeganNanos;
   private int lookups;
 
-  LookupLimiter(int perSecondMax, LongSupplier nanos) {
+  LookupLimiter(int perSecondMax, Ticker ticker) {
     this.perSecondMax = perSecondMax;
-    this.nanos = nanos;
-    this.secondBeganNanos = nanos.getAsLong();
+    this.ticker = ticker;
+    this.secondBeganNanos = ticker.nanos();
   }
 
   /** Returns whether another read is allowed now, and counts it. */
   synchronized boolean take() {
-    long now = nanos.getAsLong();
+    long now = ticker.nanos();
     if (now - secondBeganNanos >= SECOND_NANOS) {
       secondBeganNanos = now;
       lookups = 0;

@@ -1,5 +1,6 @@
 package io.tidemark.node.access;
 
+import io.tidemark.clock.Ticker;
 import io.tidemark.core.access.TokenCommand;
 import io.tidemark.core.access.TokenIssuerName;
 import io.tidemark.core.access.TokenIssuerRecord;
@@ -53,7 +54,7 @@ final class TokenIssuerKeys {
   private final BooleanSupplier leads;
   private final Source fetch;
   private final Proposer proposer;
-  private final LongSupplier nanos;
+  private final Ticker ticker;
   private final Map<String, Pace> paces = new HashMap<>();
 
   /** When one URL was fetched, and may be fetched again. Guarded by the enclosing object. */
@@ -74,13 +75,13 @@ final class TokenIssuerKeys {
       BooleanSupplier leads,
       Source fetch,
       Proposer proposer,
-      LongSupplier nanos) {
+      Ticker ticker) {
     this.tokens = tokens;
     this.unknownKeys = unknownKeys;
     this.leads = leads;
     this.fetch = fetch;
     this.proposer = proposer;
-    this.nanos = nanos;
+    this.ticker = ticker;
     unknownKeys.fetchWith(this::tryFetch);
   }
 
@@ -100,7 +101,7 @@ final class TokenIssuerKeys {
         continue;
       }
       addresses.add(address);
-      boolean due = nanos.getAsLong() - paceOf(address).lastNanos >= REFRESH_NANOS;
+      boolean due = ticker.nanos() - paceOf(address).lastNanos >= REFRESH_NANOS;
       if (staleElsewhere.test(entry.name()) || wanted.contains(entry.name()) || (leading && due)) {
         var _ = tryFetch(address);
       }
@@ -109,13 +110,13 @@ final class TokenIssuerKeys {
   }
 
   private Pace paceOf(String address) {
-    return paces.computeIfAbsent(address, _ -> new Pace(nanos.getAsLong()));
+    return paces.computeIfAbsent(address, _ -> new Pace(ticker.nanos()));
   }
 
   /** Starts a fetch if the rate allows it, and returns whether one is running. */
   private synchronized boolean tryFetch(String address) {
     Pace pace = paceOf(address);
-    long now = nanos.getAsLong();
+    long now = ticker.nanos();
     long saved = now - pace.nextNanos;
     if (!pace.running && saved >= 0) {
       pace.running = true;

@@ -1,5 +1,6 @@
 package io.tidemark.node.access;
 
+import io.tidemark.clock.Ticker;
 import io.tidemark.access.SecretHash;
 import io.tidemark.core.access.TokenIssuerName;
 import io.tidemark.core.access.TokenIssuerRecord;
@@ -46,7 +47,7 @@ final class UnknownKeys {
   /** The maximum number of remembered tokens. One that is forgotten is pending again. */
   private static final int TOKENS_MAX = 10_000;
 
-  private final LongSupplier nanos;
+  private final Ticker ticker;
   private final AtomicLong order = new AtomicLong();
   private final Map<SecretHash, Moment> arrivals = new ConcurrentHashMap<>();
   private final Map<String, Fetch> fetches = new ConcurrentHashMap<>();
@@ -63,8 +64,8 @@ final class UnknownKeys {
 
   private record Fetch(Moment began, List<String> keys) {}
 
-  UnknownKeys(LongSupplier nanos) {
-    this.nanos = nanos;
+  UnknownKeys(Ticker ticker) {
+    this.ticker = ticker;
   }
 
   /**
@@ -77,7 +78,7 @@ final class UnknownKeys {
   }
 
   Moment now() {
-    return new Moment(order.incrementAndGet(), nanos.getAsLong());
+    return new Moment(order.incrementAndGet(), ticker.nanos());
   }
 
   /** Records a successful fetch. */
@@ -118,7 +119,7 @@ final class UnknownKeys {
       return false;
     }
     if (fetcher == null) {
-      return nanos.getAsLong() - arrivalOf(token).nanos() < ISSUER_PENDING_NANOS;
+      return ticker.nanos() - arrivalOf(token).nanos() < ISSUER_PENDING_NANOS;
     }
     Fetch fetch = fetchAfter(arrivalOf(token), entry);
     return fetch == null || !fetch.keys().equals(entry.keys());
@@ -183,6 +184,6 @@ final class UnknownKeys {
   }
 
   private boolean isOutdated(Fetch fetch) {
-    return nanos.getAsLong() - fetch.began().nanos() >= PROOF_NANOS;
+    return ticker.nanos() - fetch.began().nanos() >= PROOF_NANOS;
   }
 }

@@ -1,5 +1,6 @@
 package io.tidemark.node.issuer;
 
+import io.tidemark.clock.Ticker;
 import io.tidemark.core.command.Outcome;
 import io.tidemark.core.issuer.IssuerCommand;
 import io.tidemark.core.issuer.IssuerOutcome;
@@ -24,13 +25,13 @@ public final class IssuerLease {
       TimeUnit.MILLISECONDS.toNanos(IssuerRecord.LEASE_MILLIS / 5);
 
   private final Proposer proposer;
-  private final LongSupplier nanos;
+  private final Ticker ticker;
   private final AtomicBoolean renewing = new AtomicBoolean();
   private volatile long renewedNanos;
 
-  public IssuerLease(Proposer proposer, LongSupplier nanos) {
+  public IssuerLease(Proposer proposer, Ticker ticker) {
     this.proposer = proposer;
-    this.nanos = nanos;
+    this.ticker = ticker;
   }
 
   /**
@@ -41,7 +42,7 @@ public final class IssuerLease {
   public IncarnationNumber register(IssuerCommand.Register command, Consumer<String> waiting)
       throws InterruptedException {
     while (true) {
-      renewedNanos = nanos.getAsLong();
+      renewedNanos = ticker.nanos();
       Proposal proposal = proposer.propose(command, RequestContext.ofNode()).join();
       if (proposal
           instanceof Proposal.Decided(_, IssuerOutcome.Leased(IncarnationNumber number), _)) {
@@ -64,7 +65,7 @@ public final class IssuerLease {
 
   /** Renews the lease once a fifth of it has passed. Call it periodically. */
   public void keep() {
-    if (nanos.getAsLong() - renewedNanos >= RENEW_NANOS) {
+    if (ticker.nanos() - renewedNanos >= RENEW_NANOS) {
       renew();
     }
   }
@@ -72,7 +73,7 @@ public final class IssuerLease {
   /** Starts a renewal, unless one is running. */
   public void renew() {
     if (renewing.compareAndSet(false, true)) {
-      long started = nanos.getAsLong();
+      long started = ticker.nanos();
       var _ =
           proposer
               .propose(new IssuerCommand.Renew(), RequestContext.ofNode())

@@ -1,5 +1,6 @@
 package io.tidemark.node.issuer;
 
+import io.tidemark.clock.Ticker;
 import io.tidemark.node.cluster.exchange.IssuerWatch;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -15,7 +16,7 @@ final class LeaderPreference {
   /** Limits the harm of a leader that responds to a watch, but whose HTTP port is unreachable. */
   static final long PAUSE_NANOS = TimeUnit.SECONDS.toNanos(30);
 
-  private final LongSupplier nanos;
+  private final Ticker ticker;
   private final Function<Voters.Voter, CompletableFuture<IssuerWatch.Response>> probe;
   private volatile boolean forwarded;
   private long nextNanos;
@@ -24,10 +25,10 @@ final class LeaderPreference {
    * @param probe sends a watch that returns at once; must not block
    */
   LeaderPreference(
-      LongSupplier nanos, Function<Voters.Voter, CompletableFuture<IssuerWatch.Response>> probe) {
-    this.nanos = nanos;
+      Ticker ticker, Function<Voters.Voter, CompletableFuture<IssuerWatch.Response>> probe) {
+    this.ticker = ticker;
     this.probe = probe;
-    this.nextNanos = nanos.getAsLong();
+    this.nextNanos = ticker.nanos();
   }
 
   /** Records that a request is forwarded. */
@@ -51,7 +52,7 @@ final class LeaderPreference {
   }
 
   private synchronized boolean takeTurn() {
-    long now = nanos.getAsLong();
+    long now = ticker.nanos();
     if (!forwarded || now - nextNanos < 0) {
       return false;
     }

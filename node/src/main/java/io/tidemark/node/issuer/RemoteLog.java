@@ -1,5 +1,6 @@
 package io.tidemark.node.issuer;
 
+import io.tidemark.clock.Ticker;
 import io.tidemark.core.command.Entry;
 import io.tidemark.core.fault.Fault;
 import io.tidemark.core.fault.FaultHandler;
@@ -64,12 +65,12 @@ public final class RemoteLog implements ReplicatedLog {
       CachedState state,
       String processNonce,
       FaultHandler faults,
-      LongSupplier nanos) {
+      Ticker ticker) {
     this.voters = voters;
     this.state = state;
     this.processNonce = processNonce;
     this.faults = faults;
-    this.leaders = new LeaderWatch(() -> leader, nanos);
+    this.leaders = new LeaderWatch(() -> leader, ticker);
   }
 
   /**

@@ -1,5 +1,6 @@
 package io.tidemark.node.issuer;
 
+import io.tidemark.clock.Ticker;
 import io.tidemark.core.access.TokenIssuerName;
 import io.tidemark.core.value.NodeName;
 import io.tidemark.node.cluster.exchange.IssuerWatch;
@@ -86,12 +87,12 @@ public final class VoterWatch implements Forwarding, Runnable {
   private record Chosen(Voters.Voter voter, Target target) {}
 
   public VoterWatch(
-      Voters voters, RemoteLog log, CachedState state, long requestMillisMax, LongSupplier nanos) {
+      Voters voters, RemoteLog log, CachedState state, long requestMillisMax, Ticker ticker) {
     this.voters = voters;
     this.log = log;
     this.state = state;
     this.requestMillisMax = requestMillisMax;
-    this.preference = new LeaderPreference(nanos, this::watchInBackground);
+    this.preference = new LeaderPreference(ticker, this::watchInBackground);
   }
 
   /** Passes on the token issuers whose keys a voter should fetch again. */

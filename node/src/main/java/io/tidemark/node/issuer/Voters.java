@@ -1,5 +1,6 @@
 package io.tidemark.node.issuer;
 
+import io.tidemark.clock.Ticker;
 import io.tidemark.core.fault.Fault;
 import io.tidemark.core.fault.FaultHandler;
 import io.tidemark.core.issuer.IssuerRecord;
@@ -32,7 +33,7 @@ public final class Voters implements AutoCloseable {
   private final PeerIdentity identity;
   private final ExchangeClient client;
   private final FaultHandler faults;
-  private final LongSupplier nanos;
+  private final Ticker ticker;
   private List<Voter> known;
   private volatile Voter current;
   private volatile @Nullable String clusterId;
@@ -42,7 +43,7 @@ public final class Voters implements AutoCloseable {
   record Voter(NodeName name, HostPort address) {}
 
   public Voters(
-      IssuerConfig config, PeerTransport transport, FaultHandler faults, LongSupplier nanos) {
+      IssuerConfig config, PeerTransport transport, FaultHandler faults, Ticker ticker) {
     this.configured =
         config.peers().entrySet().stream()
             .map(peer -> new Voter(peer.getKey(), peer.getValue()))
@@ -50,10 +51,10 @@ public final class Voters implements AutoCloseable {
     this.identity = new PeerIdentity(config.name(), () -> {});
     this.client = new ExchangeClient(transport, identity);
     this.faults = faults;
-    this.nanos = nanos;
+    this.ticker = ticker;
     this.known = configured;
     this.current = configured.get(ThreadLocalRandom.current().nextInt(configured.size()));
-    this.respondedNanos = nanos.getAsLong();
+    this.respondedNanos = ticker.nanos();
   }
 
   Voter current() {
@@ -103,7 +104,7 @@ public final class Voters implements AutoCloseable {
         .whenComplete(
             (_, thrown) -> {
               if (thrown == null) {
-                respondedNanos = nanos.getAsLong();
+                respondedNanos = ticker.nanos();
               } else {
                 avoid(voter);
                 haltIfReplaced(thrown);
@@ -114,7 +115,7 @@ public final class Voters implements AutoCloseable {
   /** After a restore, another cluster runs at the voters' addresses, and ours never returns. */
   private void haltIfReplaced(Throwable thrown) {
     Throwable cause = Causes.unwrap(thrown);
-    long silentMillis = TimeUnit.NANOSECONDS.toMillis(nanos.getAsLong() - respondedNanos);
+    long silentMillis = TimeUnit.NANOSECONDS.toMillis(ticker.nanos() - respondedNanos);
     if (cause instanceof WrongPeerException wrong
         && clusterId != null
         && wrong.actual().clusterId() != null

@@ -1,5 +1,6 @@
 package io.tidemark.node.log;
 
+import io.tidemark.clock.Ticker;
 import io.tidemark.core.command.Entry;
 import io.tidemark.node.config.Limit;
 import io.tidemark.node.config.NodeLimits;
@@ -28,7 +29,7 @@ public final class AdaptiveTimeoutLog implements LogWriter {
   private final LogWriter log;
   private final LongSupplier appliedIndex;
   private final long timeoutMillisMax;
-  private final LongSupplier nanos;
+  private final Ticker ticker;
   private volatile long extendedMillis;
 
   /**
@@ -37,17 +38,17 @@ public final class AdaptiveTimeoutLog implements LogWriter {
    * @param appliedIndex the latest log index that this node has applied; must not block
    */
   public AdaptiveTimeoutLog(
-      LogWriter log, LongSupplier appliedIndex, NodeLimits limits, LongSupplier nanos) {
+      LogWriter log, LongSupplier appliedIndex, NodeLimits limits, Ticker ticker) {
     this.log = log;
     this.appliedIndex = appliedIndex;
     this.timeoutMillisMax = limits.get(Limit.CHANGE_MILLIS_MAX);
-    this.nanos = nanos;
+    this.ticker = ticker;
     this.extendedMillis = timeoutMillisMax;
   }
 
   @Override
   public CompletableFuture<Submission> submit(Entry entry, long timeoutMillis) {
-    long begunNanos = nanos.getAsLong();
+    long begunNanos = ticker.nanos();
     long begunIndex = appliedIndex.getAsLong();
     return log.submit(entry, Math.max(timeoutMillis, extendedMillis))
         .thenApply(
@@ -63,7 +64,7 @@ public final class AdaptiveTimeoutLog implements LogWriter {
   }
 
   private void adapt(Submission submission, long begunNanos, long begunIndex) {
-    long tookMillis = TimeUnit.NANOSECONDS.toMillis(nanos.getAsLong() - begunNanos);
+    long tookMillis = TimeUnit.NANOSECONDS.toMillis(ticker.nanos() - begunNanos);
     long doubledMillis = Math.min(2 * tookMillis, timeoutMillisMax);
     switch (submission) {
       case Submission.Committed _ -> extendedMillis = doubledMillis;

@@ -2,7 +2,7 @@ package io.tidemark.node.log;
 
 import io.tidemark.node.config.Limit;
 import io.tidemark.node.config.NodeLimits;
-import io.tidemark.node.support.Ticker;
+import io.tidemark.clock.Ticker;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 

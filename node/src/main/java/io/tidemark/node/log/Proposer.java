@@ -19,7 +19,7 @@ import io.tidemark.node.config.NodeLimits;
 import io.tidemark.node.log.Submission.Committed;
 import io.tidemark.node.service.request.RequestContext;
 import io.tidemark.node.service.request.Shares;
-import io.tidemark.node.support.Ticker;
+import io.tidemark.clock.Ticker;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,5 +1,6 @@
 package io.tidemark.node.log;
 
+import io.tidemark.clock.Ticker;
 import io.tidemark.core.access.TenantRecord;
 import io.tidemark.core.document.IdempotencyRules;
 import io.tidemark.core.document.RefKey;
@@ -105,7 +106,7 @@ public final class TenantShares {
   private static final int PAUSES_PER_COUNT = 100;
 
   private final StateReader state;
-  private final LongSupplier nanos;
+  private final Ticker ticker;
   private final Executor counting;
   private final Map<TenantTable, Count> counts = new ConcurrentHashMap<>();
 
@@ -131,12 +132,12 @@ public final class TenantShares {
   /**
    * Creates the check on a node's applied state.
    *
-   * @param nanos monotonic clock
+   * @param ticker monotonic clock
    * @param counting runs the row counts, which can take minutes
    */
-  public TenantShares(StateReader state, LongSupplier nanos, Executor counting) {
+  public TenantShares(StateReader state, Ticker ticker, Executor counting) {
     this.state = state;
-    this.nanos = nanos;
+    this.ticker = ticker;
     this.counting = counting;
   }
 
@@ -199,14 +200,14 @@ public final class TenantShares {
   private <K extends Comparable<? super K>> long countOf(Share<K> share, TenantId tenant) {
     TenantTable countKey = new TenantTable(share.id().name(), tenant);
     Count last = counts.get(countKey);
-    if ((last == null || last.endNanos() - nanos.getAsLong() <= 0)
+    if ((last == null || last.endNanos() - ticker.nanos() <= 0)
         && busy.compareAndSet(false, true)) {
       counting.execute(
           () -> {
             try {
-              long begun = nanos.getAsLong();
+              long begun = ticker.nanos();
               long rows = count(share, tenant);
-              long ended = nanos.getAsLong();
+              long ended = ticker.nanos();
               long pause = Math.max(COUNTED_NANOS_MIN, (ended - begun) * PAUSES_PER_COUNT);
               counts.put(countKey, new Count(rows, ended + pause));
             } finally {

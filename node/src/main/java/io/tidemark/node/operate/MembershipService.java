@@ -1,5 +1,6 @@
 package io.tidemark.node.operate;
 
+import io.tidemark.clock.Ticker;
 import io.tidemark.node.cluster.peer.MemberChange;
 import io.tidemark.node.cluster.peer.MembershipChanger;
 import io.tidemark.node.log.LeaderTracker;
@@ -26,17 +27,17 @@ public final class MembershipService {
   private final MembershipChanger roster;
   private final ReplicatedLog log;
   private final LeaderTracker leaderTracker;
-  private final LongSupplier nanos;
+  private final Ticker ticker;
 
   public MembershipService(
       MembershipChanger roster,
       ReplicatedLog log,
       LeaderTracker leaderTracker,
-      LongSupplier nanos) {
+      Ticker ticker) {
     this.roster = roster;
     this.log = log;
     this.leaderTracker = leaderTracker;
-    this.nanos = nanos;
+    this.ticker = ticker;
   }
 
   /**
@@ -45,7 +46,7 @@ public final class MembershipService {
    * @return a success even while the change is still in progress
    */
   public Changed change(MemberChange change) {
-    long deadline = nanos.getAsLong() + TimeUnit.MILLISECONDS.toNanos(CHANGE_MILLIS_MAX);
+    long deadline = ticker.nanos() + TimeUnit.MILLISECONDS.toNanos(CHANGE_MILLIS_MAX);
     MemberChange.Result result = roster.change(change, millisUntil(deadline)).join();
     // A leader that is being removed transfers leadership first, so retry with the new one.
     while (result.verdict() == MemberChange.Verdict.NO_LEADER
@@ -92,7 +93,7 @@ public final class MembershipService {
   }
 
   private long millisUntil(long deadlineNanos) {
-    return Math.max(1, TimeUnit.NANOSECONDS.toMillis(deadlineNanos - nanos.getAsLong()));
+    return Math.max(1, TimeUnit.NANOSECONDS.toMillis(deadlineNanos - ticker.nanos()));
   }
 
   /**

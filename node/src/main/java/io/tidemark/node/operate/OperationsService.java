@@ -1,5 +1,6 @@
 package io.tidemark.node.operate;
 
+import io.tidemark.clock.Ticker;
 import io.tidemark.core.command.Outcome;
 import io.tidemark.core.incarnation.IncarnationCommand;
 import io.tidemark.core.value.LogPosition;
@@ -39,7 +40,7 @@ public final class OperationsService {
   private final ReplicatedLog log;
   private final Peers peers;
   private final LeaderTracker leaderTracker;
-  private final LongSupplier nanos;
+  private final Ticker ticker;
   private final long drainMillisMax;
 
   /**
@@ -50,22 +51,22 @@ public final class OperationsService {
       ReplicatedLog log,
       Peers peers,
       LeaderTracker leaderTracker,
-      LongSupplier nanos,
+      Ticker ticker,
       long drainMillisMax) {
     this.commands = commands;
     this.log = log;
     this.peers = peers;
     this.leaderTracker = leaderTracker;
-    this.nanos = nanos;
+    this.ticker = ticker;
     this.drainMillisMax = drainMillisMax;
   }
 
   /** Commits a no-op entry to verify that a quorum is available. */
   public Commit commit(RequestContext context) {
-    long begun = nanos.getAsLong();
+    long begun = ticker.nanos();
     var committed =
         commands.proposeWithoutRetry(context, new IncarnationCommand.ReportClock(), Outcome.class);
-    return new Commit(committed.position(), log.leader(), nanos.getAsLong() - begun);
+    return new Commit(committed.position(), log.leader(), ticker.nanos() - begun);
   }
 
   /**

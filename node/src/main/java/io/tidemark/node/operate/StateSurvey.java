@@ -1,5 +1,6 @@
 package io.tidemark.node.operate;
 
+import io.tidemark.clock.Ticker;
 import io.tidemark.core.compensation.CompensationRecord;
 import io.tidemark.core.encryption.EncryptionRecord;
 import io.tidemark.core.namespace.NamespaceRecord;
@@ -56,7 +57,7 @@ public final class StateSurvey {
   private final JobThread scans;
   private final SequenceForecast forecast;
   private final InstantSource wall;
-  private final LongSupplier nanos;
+  private final Ticker ticker;
   private final ReentrantLock scanning = new ReentrantLock();
   private @Nullable Scan last;
 
@@ -68,12 +69,12 @@ public final class StateSurvey {
       JobThread scans,
       SequenceForecast forecast,
       InstantSource wall,
-      LongSupplier nanos) {
+      Ticker ticker) {
     this.state = state;
     this.scans = scans;
     this.forecast = forecast;
     this.wall = wall;
-    this.nanos = nanos;
+    this.ticker = ticker;
   }
 
   /** Returns the report, unless the node is stopping. Blocks if it has to scan the namespaces. */
@@ -113,7 +114,7 @@ public final class StateSurvey {
   private Optional<Scan> recentScan() {
     scanning.lock();
     try {
-      if (last == null || nanos.getAsLong() - last.untilNanos() >= 0) {
+      if (last == null || ticker.nanos() - last.untilNanos() >= 0) {
         last = scans.runOwn(this::scan);
       }
       return lastScan();
@@ -129,11 +130,11 @@ public final class StateSurvey {
   }
 
   private Scan scan() {
-    long begun = nanos.getAsLong();
+    long begun = ticker.nanos();
     List<Risk> risks = scanNamespaces();
     List<FailingCall> failingCalls = scans.isClosed() ? List.of() : state.read(FailingCalls::find);
     TenantReport tenants = TenantScan.run(state, scans);
-    long ended = nanos.getAsLong();
+    long ended = ticker.nanos();
     long reuse =
         Math.clamp((ended - begun) * REUSE_PER_SCAN_TIME, REUSE_NANOS_MIN, REUSE_NANOS_MAX);
     return new Scan(risks, failingCalls, tenants, ended + reuse);

@@ -1,5 +1,5 @@
 /**
- * What all subjects of a node build on: the monotonic clock, periodic tasks, text and certificate
+ * What all subjects of a node build on: periodic tasks, text and certificate
  * files, object stores and requests to other systems.
  */
 @NullMarked

@@ -1,5 +1,6 @@
 package io.tidemark.node.access;
 
+import io.tidemark.clock.Ticker;
 import io.tidemark.core.value.TenantId;
 import io.tidemark.node.access.quota.DailyQuota;
 import io.tidemark.node.service.request.Problem;
@@ -20,9 +21,9 @@ public final class Authorizers {
       Supplier<@Nullable Problem> read,
       Freshness freshness,
       Function<TenantId, DailyQuota.Shares> shares,
-      LongSupplier nanos,
+      Ticker ticker,
       InstantSource wall) {
     return new Authorizer(
-        state, tokens, read, freshness, shares, LookupLimiter.MEMBER_PER_SECOND_MAX, nanos, wall);
+        state, tokens, read, freshness, shares, LookupLimiter.MEMBER_PER_SECOND_MAX, ticker, wall);
   }
 }

@@ -125,7 +125,7 @@ final class ClientCommandsTest {
 
     // This wait begins later and is longer, so the queued command's time has passed when it ends.
     var expired =
-        TestingNode.later(() -> trackerWithTimeout(100).await(sent, node.ticker.getAsLong()));
+        TestingNode.later(() -> trackerWithTimeout(100).await(sent, node.ticker.nanos()));
     assertInstanceOf(Proposal.Unknown.class, TestingNode.get(expired));
     assertFalse(queued.isDone());
     node.log.always(FakeLog.Fate.COMMIT);

@@ -1,5 +1,6 @@
 package io.tidemark.node.log;
 
+import io.tidemark.clock.Ticker;
 import io.tidemark.core.ReplicatedState;
 import io.tidemark.core.archive.ArchiveMode;
 import io.tidemark.core.archive.ArchiveRecord;
@@ -91,7 +92,7 @@ public final class FakeLog implements ReplicatedLog {
   }
 
   private final Cluster cluster;
-  private final LongSupplier nanos;
+  private final Ticker ticker;
   private final ArrayDeque<Fate> next = new ArrayDeque<>();
   private final List<Waiting> held = new ArrayList<>();
   private final List<Entry> late = new ArrayList<>();
@@ -104,13 +105,13 @@ public final class FakeLog implements ReplicatedLog {
   private volatile Supplier<ReadPoint> read;
 
   /** Creates a cluster with these voters and returns the first node's log. */
-  public FakeLog(LongSupplier nanos, String... voters) {
-    this(new Cluster(newState(), 0, names("n1", "n2", "n3"), names(voters)), nanos);
+  public FakeLog(Ticker ticker, String... voters) {
+    this(new Cluster(newState(), 0, names("n1", "n2", "n3"), names(voters)), ticker);
   }
 
-  private FakeLog(Cluster cluster, LongSupplier nanos) {
+  private FakeLog(Cluster cluster, Ticker ticker) {
     this.cluster = cluster;
-    this.nanos = nanos;
+    this.ticker = ticker;
     this.read = () -> new ReadPoint.Reached(cluster.applied());
   }
 
@@ -122,14 +123,14 @@ public final class FakeLog implements ReplicatedLog {
   }
 
   /** Creates a cluster whose only member is n1, on a new or a restored state. */
-  public static FakeLog alone(Store state, LongSupplier nanos) {
+  public static FakeLog alone(Store state, Ticker ticker) {
     return new FakeLog(
-        new Cluster(state, Restoration.BEGIN.index() + 1, names("n1"), names("n1")), nanos);
+        new Cluster(state, Restoration.BEGIN.index() + 1, names("n1"), names("n1")), ticker);
   }
 
   /** Returns another node's log for the same cluster, with its own fault settings. */
   public FakeLog sharing() {
-    return new FakeLog(cluster, nanos);
+    return new FakeLog(cluster, ticker);
   }
 
   /** Commits a configuration with only these members. */
@@ -230,7 +231,7 @@ public final class FakeLog implements ReplicatedLog {
 
   /** Makes this node lose contact with the leader. */
   public void loseLeader() {
-    leaderlessSinceNanos = nanos.getAsLong();
+    leaderlessSinceNanos = ticker.nanos();
   }
 
   /** Refuses entries like a leader in sync mode whose store is down. */

@@ -1,6 +1,6 @@
 package io.tidemark.node.log;
 
-import io.tidemark.node.support.Ticker;
+import io.tidemark.clock.Ticker;
 import java.util.concurrent.atomic.AtomicLong;
 
 /** A monotonic clock that moves only when the test advances it. */

@@ -71,7 +71,7 @@ import io.tidemark.node.service.IssuedIds;
 import io.tidemark.node.service.request.LoadControl;
 import io.tidemark.node.service.request.Problem;
 import io.tidemark.node.service.request.Result;
-import io.tidemark.node.support.Ticker;
+import io.tidemark.clock.Ticker;
 import io.tidemark.node.support.schedule.TestingScheduler;
 import io.tidemark.node.tenant.TenantService;
 import io.tidemark.replica.apply.Trial;
@@ -123,26 +123,26 @@ final class ServedNode {
    * @param level the highest feature level that it announces
    */
   ServedNode(NodeName name, int process, int level, EncodedLog log, StepClock clock, Machine on) {
-    Ticker nanos = clock::nanos;
+    Ticker ticker = clock::nanos;
     RandomBits bits = new SplitMixBits(process);
     SecureRandom random = seeded(process);
     FakePeers peers = new FakePeers();
     this.name = name;
     // The nonces soon reach a multiple of 128, at which a command also sweeps expired documents.
-    proposer = new Proposer(log, name, clock, nanos, LIMITS, log, 100, BatchTimer.IMMEDIATE);
+    proposer = new Proposer(log, name, clock, ticker, LIMITS, log, 100, BatchTimer.IMMEDIATE);
     register(process, level, log);
 
-    leader = new LeaderTracker(log, LIMITS, nanos);
+    leader = new LeaderTracker(log, LIMITS, ticker);
     ClusterState state = new ClusterState(log, log, leader);
     QuorumRead read = new QuorumRead(log, leader);
     ClientCommands commands =
         new ClientCommands(proposer, leader, entry -> log.read(view -> Trial.apply(view, entry)));
-    TenantShares shares = new TenantShares(log, nanos, Runnable::run);
+    TenantShares shares = new TenantShares(log, ticker, Runnable::run);
     DiskGuard disk = () -> null;
     AppliedState applied = new Applied(log);
     ClusterRecord cluster = log.read(View::cluster);
     printing = new SequencePrinting(name, cluster::epoch, bits, () -> Optional.of(SECRET));
-    periodClock = new PeriodClock(applied::replicatedMillis, nanos, clock, LIMITS);
+    periodClock = new PeriodClock(applied::replicatedMillis, ticker, clock, LIMITS);
     IssuingContext context =
         new IssuingContext(
             proposer.incarnation(),
@@ -154,8 +154,8 @@ final class ServedNode {
             applied,
             shares,
             disk,
-            new Confirmation(read::confirm, nanos, LIMITS.get(Limit.HOLD_MILLIS_MAX)),
-            nanos,
+            new Confirmation(read::confirm, ticker, LIMITS.get(Limit.HOLD_MILLIS_MAX)),
+            ticker,
             clock,
             printing,
             periodClock,
@@ -183,12 +183,12 @@ final class ServedNode {
     gaps = new GapService(commands, state, on.scans(), printing);
     compensations = new CompensationService(commands, state);
     destinations = new DestinationService(commands, state, random);
-    VoterClocks clocks = new VoterClocks(name, peers::voterClocks, Optional::empty, clock, nanos);
-    leases = new LeaseService(commands, state, shares, clocks, nanos);
-    events = new EventService(commands, state, (_, _, _) -> "", nanos);
+    VoterClocks clocks = new VoterClocks(name, peers::voterClocks, Optional::empty, clock, ticker);
+    leases = new LeaseService(commands, state, shares, clocks, ticker);
+    events = new EventService(commands, state, (_, _, _) -> "", ticker);
     search = new SearchService(state, on.scans(), decoding, printing);
     limits = new LimitService(commands, state);
-    survey = new StateSurvey(log, on.scans(), new SequenceForecast(printing, clock), clock, nanos);
+    survey = new StateSurvey(log, on.scans(), new SequenceForecast(printing, clock), clock, ticker);
 
     Supplier<@Nullable Problem> confirm = () -> read.confirm(leader.deadlineNanos());
     authorizer =
@@ -198,7 +198,7 @@ final class ServedNode {
             confirm,
             new FakeAccessState(),
             _ -> (_, wanted) -> new DailyQuota.Share(0, wanted),
-            nanos,
+            ticker,
             clock);
     access =
         new AccessControlService(

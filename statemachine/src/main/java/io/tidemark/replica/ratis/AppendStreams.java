@@ -1,5 +1,6 @@
 package io.tidemark.replica.ratis;
 
+import io.tidemark.clock.Ticker;
 import java.util.ArrayDeque;
 import java.util.Queue;
 import java.util.concurrent.TimeUnit;
@@ -44,13 +45,13 @@ public final class AppendStreams {
   /** Bound on the appender's thread, which opens the streams. */
   static final ScopedValue<AppendStreams> CURRENT = ScopedValue.newInstance();
 
-  private final LongSupplier nanoTicker;
+  private final Ticker ticker;
   private @Nullable Pair pair;
   private int doublings;
   private boolean responsesLost;
 
-  AppendStreams(LongSupplier nanoTicker) {
-    this.nanoTicker = nanoTicker;
+  AppendStreams(Ticker ticker) {
+    this.ticker = ticker;
   }
 
   /** Creates a call for a client interceptor, and watches it if it is an appender's stream. */
@@ -95,7 +96,7 @@ public final class AppendStreams {
       return false;
     }
     long seconds = STALL_SECONDS + pair.unansweredBytes.element() / BYTES_PER_SECOND_MIN;
-    long now = nanoTicker.getAsLong();
+    long now = ticker.nanos();
     if (now - pair.waitingSinceNanos < TimeUnit.SECONDS.toNanos(seconds << doublings)) {
       return false;
     }
@@ -127,14 +128,14 @@ public final class AppendStreams {
 
   private synchronized void sent(Pair owner, int bytes) {
     if (owner.unansweredBytes.isEmpty()) {
-      owner.waitingSinceNanos = nanoTicker.getAsLong();
+      owner.waitingSinceNanos = ticker.nanos();
     }
     owner.unansweredBytes.add(bytes);
   }
 
   private synchronized void answered(Pair owner) {
     owner.unansweredBytes.poll();
-    owner.waitingSinceNanos = nanoTicker.getAsLong();
+    owner.waitingSinceNanos = ticker.nanos();
     doublings = 0;
   }
 

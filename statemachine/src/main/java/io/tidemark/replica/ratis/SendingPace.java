@@ -1,5 +1,6 @@
 package io.tidemark.replica.ratis;
 
+import io.tidemark.clock.Ticker;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
@@ -22,16 +23,16 @@ final class SendingPace {
   /** How long delays stay disabled after a read. */
   static final long HURRY_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
-  private final LongSupplier nanoTicker;
+  private final Ticker ticker;
   private final long pauseNanosMax;
   private final Wakeup needed = new Wakeup();
   private volatile long missedCommitIndex = Long.MIN_VALUE;
   private volatile long hurryEndNanos;
 
-  SendingPace(long pauseNanosMax, LongSupplier nanoTicker) {
+  SendingPace(long pauseNanosMax, Ticker ticker) {
     this.pauseNanosMax = pauseNanosMax;
-    this.nanoTicker = nanoTicker;
-    this.hurryEndNanos = nanoTicker.getAsLong();
+    this.ticker = ticker;
+    this.hurryEndNanos = ticker.nanos();
   }
 
   /**
@@ -50,7 +51,7 @@ final class SendingPace {
 
   /** Disables delays for a while, because a member is reading. */
   void hurry() {
-    hurryEndNanos = nanoTicker.getAsLong() + HURRY_NANOS;
+    hurryEndNanos = ticker.nanos() + HURRY_NANOS;
     needed.signal();
   }
 
@@ -67,7 +68,7 @@ final class SendingPace {
    * @param silentNanos the time since the last message
    */
   long pauseNanos(long commitIndex, long silentNanos) {
-    boolean spare = missedCommitIndex == commitIndex && nanoTicker.getAsLong() - hurryEndNanos >= 0;
+    boolean spare = missedCommitIndex == commitIndex && ticker.nanos() - hurryEndNanos >= 0;
     return spare ? Math.clamp(pauseNanosMax - silentNanos, 0, pauseNanosMax) : 0;
   }
 }

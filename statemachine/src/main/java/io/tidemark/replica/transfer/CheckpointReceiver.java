@@ -1,5 +1,6 @@
 package io.tidemark.replica.transfer;
 
+import io.tidemark.clock.Ticker;
 import io.tidemark.core.value.NodeName;
 import io.tidemark.files.DurableFiles;
 import io.tidemark.replica.disk.CheckpointStorage;
@@ -51,7 +52,7 @@ public final class CheckpointReceiver implements AutoCloseable {
   private final CheckpointStorage storage;
   private final Runnable deleteUnused;
   private final TransferEvents events;
-  private final LongSupplier nanoTicker;
+  private final Ticker ticker;
 
   // Guarded by this.
   private final Set<String> retained = new HashSet<>();
@@ -86,16 +87,16 @@ public final class CheckpointReceiver implements AutoCloseable {
       CheckpointStorage storage,
       Runnable deleteUnused,
       TransferEvents events,
-      LongSupplier nanoTicker) {
+      Ticker ticker) {
     this.storage = storage;
     this.deleteUnused = deleteUnused;
     this.events = events;
-    this.nanoTicker = nanoTicker;
+    this.ticker = ticker;
   }
 
   /** Retains what an earlier process has downloaded. Call it before any file can be deleted. */
   public synchronized void open() throws IOException {
-    offeredNanos = nanoTicker.getAsLong();
+    offeredNanos = ticker.nanos();
     for (Path file : DurableFiles.list(storage.directory())) {
       String name = String.valueOf(file.getFileName());
       if (name.matches("[0-9a-f]{64}" + Pattern.quote(WANTED))) {
@@ -112,7 +113,7 @@ public final class CheckpointReceiver implements AutoCloseable {
   public synchronized DownloadProgress offer(
       NodeName leader, String manifestId, CheckpointSource source) {
     var _ = Manifest.storedName(manifestId);
-    offeredNanos = nanoTicker.getAsLong();
+    offeredNanos = ticker.nanos();
     Download known = current;
     Download download =
         known != null && known.manifestId.equals(manifestId) ? known : new Download(manifestId);
@@ -149,7 +150,7 @@ public final class CheckpointReceiver implements AutoCloseable {
    */
   public synchronized void discardIfIdle() {
     if (!retained.isEmpty()
-        && nanoTicker.getAsLong() - offeredNanos > IDLE_NANOS_MAX
+        && ticker.nanos() - offeredNanos > IDLE_NANOS_MAX
         && !isWorking()) {
       discard();
     }
@@ -190,7 +191,7 @@ public final class CheckpointReceiver implements AutoCloseable {
       if (isCurrent(download) && !problem.equals(download.problem)) {
         LOG.warn("the download from {} failed, and resumes at its next offer: {}", leader, problem);
       }
-      download.failedNanos = nanoTicker.getAsLong();
+      download.failedNanos = ticker.nanos();
       download.problem = problem;
     }
   }
@@ -206,7 +207,7 @@ public final class CheckpointReceiver implements AutoCloseable {
 
     long total = manifest.sizeBytes();
     if (download.problem == null) {
-      download.loggedNanos = nanoTicker.getAsLong();
+      download.loggedNanos = ticker.nanos();
       LOG.info(
           "catching up from {}: its checkpoint has {} files, {} MiB",
           leader,
@@ -238,7 +239,7 @@ public final class CheckpointReceiver implements AutoCloseable {
     }
     download.doneBytes = done;
     events.checkpointRemaining(total - done);
-    long now = nanoTicker.getAsLong();
+    long now = ticker.nanos();
     if (now - download.loggedNanos >= LOG_NANOS) {
       download.loggedNanos = now;
       LOG.info("catching up from {}: {} of {} MiB", leader, done >> 20, total >> 20);

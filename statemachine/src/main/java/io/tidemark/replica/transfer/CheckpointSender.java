@@ -1,5 +1,6 @@
 package io.tidemark.replica.transfer;
 
+import io.tidemark.clock.Ticker;
 import io.tidemark.core.value.NodeName;
 import io.tidemark.replica.disk.SnapshotStorage;
 import io.tidemark.snapshot.BrokenSnapshotException;
@@ -49,7 +50,7 @@ public final class CheckpointSender {
   private final Path directory;
   private final Halt halt;
   private final TransferEvents events;
-  private final LongSupplier nanoTicker;
+  private final Ticker ticker;
   private final AtomicLong logBytes = new AtomicLong();
 
   /** Changed only under this object's lock. */
@@ -61,12 +62,12 @@ public final class CheckpointSender {
       };
 
   public CheckpointSender(
-      SnapshotStorage snapshots, Halt halt, TransferEvents events, LongSupplier nanoTicker) {
+      SnapshotStorage snapshots, Halt halt, TransferEvents events, Ticker ticker) {
     this.snapshots = snapshots;
     this.directory = snapshots.checkpoints().directory();
     this.halt = halt;
     this.events = events;
-    this.nanoTicker = nanoTicker;
+    this.ticker = ticker;
   }
 
   /** Sets the transport, without which no snapshot with a checkpoint is sent. */
@@ -272,6 +273,6 @@ public final class CheckpointSender {
   }
 
   long nanos() {
-    return nanoTicker.getAsLong();
+    return ticker.nanos();
   }
 }

@@ -1,5 +1,6 @@
 package io.tidemark.tools.cluster.reconcile;
 
+import io.tidemark.clock.Ticker;
 import io.tidemark.http.api.cluster.Cluster;
 import io.tidemark.http.api.cluster.TransferRequest;
 import io.tidemark.server.command.ExitCode;
@@ -33,15 +34,15 @@ public final class Reconciler {
   private static final Duration WATCH_PAUSE = Duration.ofSeconds(3);
 
   private final Supplier<List<Endpoint>> endpoints;
-  private final LongSupplier nanos;
+  private final Ticker ticker;
 
   /**
    * @param endpoints called for every request, so that a replaced key or CA is picked up
-   * @param nanos elapsed time
+   * @param ticker elapsed time
    */
-  public Reconciler(Supplier<List<Endpoint>> endpoints, LongSupplier nanos) {
+  public Reconciler(Supplier<List<Endpoint>> endpoints, Ticker ticker) {
     this.endpoints = endpoints;
-    this.nanos = nanos;
+    this.ticker = ticker;
   }
 
   /**
@@ -52,14 +53,14 @@ public final class Reconciler {
    */
   public Progress run(Target target, Duration timeout, Consumer<Progress> listener)
       throws InterruptedException {
-    long begun = nanos.getAsLong();
+    long begun = ticker.nanos();
     Progress last = null;
     while (true) {
       last = report(last, step(target), listener);
       if (last instanceof Progress.Reached) {
         return last;
       }
-      boolean late = nanos.getAsLong() - begun >= timeout.toNanos();
+      boolean late = ticker.nanos() - begun >= timeout.toNanos();
       if (last instanceof Progress.Waiting waiting) {
         if (late || waiting.exitCode() == ExitCode.NOT_ALLOWED) {
           return last;

@@ -1,5 +1,6 @@
 package io.tidemark.http.resource.register;
 
+import io.tidemark.clock.Ticker;
 import io.tidemark.http.api.register.DocumentPage;
 import io.tidemark.http.api.register.ListedDocument;
 import io.tidemark.http.csv.CsvTable;
@@ -29,7 +30,7 @@ final class DocumentExport extends InputStream {
   /** Below the minute that many proxies wait. The header alone then lasts for most of an hour. */
   private static final Duration PAUSE = Duration.ofSeconds(50);
 
-  private final LongSupplier nanos;
+  private final Ticker ticker;
   private final CsvTable<ListedDocument> table;
   private final Function<Optional<String>, Page> pages;
   private ByteArrayInputStream buffered;
@@ -43,9 +44,9 @@ final class DocumentExport extends InputStream {
       CsvTable<ListedDocument> table,
       Page first,
       Function<Optional<String>, Page> pages,
-      LongSupplier nanos) {
-    this.nanos = nanos;
-    this.lastReadNanos = nanos.getAsLong() - PAUSE.toNanos();
+      Ticker ticker) {
+    this.ticker = ticker;
+    this.lastReadNanos = ticker.nanos() - PAUSE.toNanos();
     this.table = table;
     this.pages = pages;
     this.buffered = bytes(new byte[0], table.header() + rows(first));
@@ -62,7 +63,7 @@ final class DocumentExport extends InputStream {
   public int read(byte[] buffer, int offset, int length) throws IOException {
     int lengthMax = fill();
     int count = buffered.read(buffer, offset, Math.min(length, lengthMax));
-    lastReadNanos = nanos.getAsLong();
+    lastReadNanos = ticker.nanos();
     return count;
   }
 
@@ -72,7 +73,7 @@ final class DocumentExport extends InputStream {
       if (buffered.available() > HELD_BYTES_MAX) {
         return buffered.available() - HELD_BYTES_MAX;
       }
-      if (buffered.available() > 0 && nanos.getAsLong() - lastReadNanos >= PAUSE.toNanos()) {
+      if (buffered.available() > 0 && ticker.nanos() - lastReadNanos >= PAUSE.toNanos()) {
         return 1;
       }
       try {

@@ -1,5 +1,6 @@
 package io.tidemark.node.access.quota;
 
+import io.tidemark.clock.Ticker;
 import io.tidemark.access.AccessKeyId;
 import io.tidemark.core.access.ApiKeyRecord;
 import io.tidemark.core.access.TenantLimits;
@@ -23,7 +24,7 @@ public final class Quotas {
   private final Map<TenantId, DailyQuota> ofDays = new ConcurrentHashMap<>();
   private final Function<TenantId, Shares> shares;
   private final LongSupplier replicatedMillis;
-  private final LongSupplier nanos;
+  private final Ticker ticker;
 
   /**
    * Creates an empty set of quotas.
@@ -32,10 +33,10 @@ public final class Quotas {
    * @param replicatedMillis replicated time in Unix milliseconds
    */
   public Quotas(
-      Function<TenantId, Shares> shares, LongSupplier replicatedMillis, LongSupplier nanos) {
+      Function<TenantId, Shares> shares, LongSupplier replicatedMillis, Ticker ticker) {
     this.shares = shares;
     this.replicatedMillis = replicatedMillis;
-    this.nanos = nanos;
+    this.ticker = ticker;
   }
 
   /** Returns the key's quota combined with its tenant's. */
@@ -54,7 +55,7 @@ public final class Quotas {
                 (name, old) ->
                     old != null && old.perSecond() == limits.idsPerSecond()
                         ? old
-                        : new RateQuota("tenant " + name, limits.idsPerSecond(), nanos));
+                        : new RateQuota("tenant " + name, limits.idsPerSecond(), ticker));
     if (tenant.suspended()) {
       return CombinedQuota.of(new SuspendedQuota(tenant.name()), rate);
     }
@@ -78,6 +79,6 @@ public final class Quotas {
             (id, old) ->
                 old != null && old.perSecond() == key.terms().idsPerSecond()
                     ? old
-                    : new RateQuota("key " + id, key.terms().idsPerSecond(), nanos));
+                    : new RateQuota("key " + id, key.terms().idsPerSecond(), ticker));
   }
 }

@@ -1,5 +1,6 @@
 package io.tidemark.node.access.quota;
 
+import io.tidemark.clock.Ticker;
 import io.tidemark.node.service.request.IdQuota;
 import io.tidemark.node.service.request.Problem;
 import io.tidemark.node.service.request.Result;
@@ -16,16 +17,16 @@ final class RateQuota implements IdQuota {
 
   private final String owner;
   private final long perSecond;
-  private final LongSupplier nanos;
+  private final Ticker ticker;
   private double left;
   private long lastNanos;
 
-  RateQuota(String owner, long perSecond, LongSupplier nanos) {
+  RateQuota(String owner, long perSecond, Ticker ticker) {
     this.owner = owner;
     this.perSecond = perSecond;
-    this.nanos = nanos;
+    this.ticker = ticker;
     this.left = perSecond;
-    this.lastNanos = nanos.getAsLong();
+    this.lastNanos = ticker.nanos();
   }
 
   long perSecond() {
@@ -34,7 +35,7 @@ final class RateQuota implements IdQuota {
 
   @Override
   public synchronized Result<Long> tryTake(int count) {
-    long now = nanos.getAsLong();
+    long now = ticker.nanos();
     left = Math.min((double) perSecond, left + (now - lastNanos) / NANOS_PER_SECOND * perSecond);
     lastNanos = now;
     if (left <= 0) {

@@ -1,5 +1,6 @@
 package io.tidemark.node.cluster.exchange;
 
+import io.tidemark.clock.Ticker;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
@@ -26,11 +27,11 @@ final class FailedLookups implements Filter {
 
   private final Map<String, Long> loggedNanos = new ConcurrentHashMap<>();
   private final Consumer<String> log;
-  private final LongSupplier nanoTicker;
+  private final Ticker ticker;
 
-  FailedLookups(Consumer<String> log, LongSupplier nanoTicker) {
+  FailedLookups(Consumer<String> log, Ticker ticker) {
     this.log = log;
-    this.nanoTicker = nanoTicker;
+    this.ticker = ticker;
   }
 
   /** Applies to all channels, including Ratis' own. */
@@ -49,7 +50,7 @@ final class FailedLookups implements Filter {
       return true;
     }
     String message = "a peer can't be reached: " + status.getDescription();
-    long now = nanoTicker.getAsLong();
+    long now = ticker.nanos();
     loggedNanos.values().removeIf(last -> now - last >= REPEAT_NANOS);
     if (loggedNanos.putIfAbsent(message, now) == null) {
       log.accept(message);

@@ -2,6 +2,7 @@ package io.tidemark.node.cluster.exchange;
 
 import static io.tidemark.node.cluster.peer.ReceivedClocks.AGE_MILLIS_MAX;
 
+import io.tidemark.clock.Ticker;
 import io.tidemark.core.value.ClockReadings;
 import io.tidemark.core.value.NodeName;
 import io.tidemark.node.cluster.peer.ReceivedClocks;
@@ -34,19 +35,19 @@ public final class HeartbeatClocks {
   private record Reading(long millis, long receivedNanos) {}
 
   private final InstantSource wall;
-  private final LongSupplier nanos;
+  private final Ticker ticker;
   private final Map<String, Reading> latest = new ConcurrentHashMap<>();
 
-  public HeartbeatClocks(InstantSource wall, LongSupplier nanos) {
+  public HeartbeatClocks(InstantSource wall, Ticker ticker) {
     this.wall = wall;
-    this.nanos = nanos;
+    this.ticker = ticker;
   }
 
   /** Returns the other voters' recent clocks, if they make a majority with this node's own. */
   public Optional<ReceivedClocks> ofMajority(Set<NodeName> voters, NodeName self) {
     long now = wall.millis();
     long minuteStart = now - now % TimeUnit.MINUTES.toMillis(1);
-    long oldestNanos = nanos.getAsLong() - TimeUnit.MILLISECONDS.toNanos(AGE_MILLIS_MAX);
+    long oldestNanos = ticker.nanos() - TimeUnit.MILLISECONDS.toNanos(AGE_MILLIS_MAX);
     Map<NodeName, Long> recent = new HashMap<>();
     for (NodeName voter : voters) {
       Reading reading = voter.equals(self) ? null : latest.get(voter.value());
@@ -97,7 +98,7 @@ public final class HeartbeatClocks {
   private void keep(ByteString sender, UnknownFieldSet fields) {
     List<Long> millis = fields.getField(FIELD).getFixed64List();
     if (millis.size() == 1 && ClockReadings.isValid(millis.getFirst())) {
-      latest.put(sender.toStringUtf8(), new Reading(millis.getFirst(), nanos.getAsLong()));
+      latest.put(sender.toStringUtf8(), new Reading(millis.getFirst(), ticker.nanos()));
     }
   }
 }

@@ -1,5 +1,6 @@
 package io.tidemark.node.cluster.formation;
 
+import io.tidemark.clock.Ticker;
 import io.tidemark.core.value.NodeName;
 import io.tidemark.node.cluster.exchange.MemberCall;
 import io.tidemark.node.config.HostPort;
@@ -35,7 +36,7 @@ public final class ForeignCalls {
 
   private final Set<String> peers;
   private final @Nullable HostPort address;
-  private final LongSupplier nanoTicker;
+  private final Ticker ticker;
   private final SequencedMap<String, Heard> byCluster = new LinkedHashMap<>();
 
   /** The calls of one cluster. */
@@ -54,10 +55,10 @@ public final class ForeignCalls {
   /**
    * @param peers the configured peers, including {@code self}
    */
-  public ForeignCalls(NodeName self, Map<NodeName, HostPort> peers, LongSupplier nanoTicker) {
+  public ForeignCalls(NodeName self, Map<NodeName, HostPort> peers, Ticker ticker) {
     this.peers = peers.keySet().stream().map(NodeName::value).collect(Collectors.toSet());
     this.address = peers.get(self);
-    this.nanoTicker = nanoTicker;
+    this.ticker = ticker;
   }
 
   /** Records a call. Does not block. */
@@ -77,7 +78,7 @@ public final class ForeignCalls {
     }
     heard.listsThisAddress = true;
     if (call.kind() == MemberCall.Kind.FROM_LEADER) {
-      long now = nanoTicker.getAsLong();
+      long now = ticker.nanos();
       if (!heard.hasLeader || millis(now - heard.leaderLastNanos) > SILENCE_MILLIS_MAX) {
         heard.leaderFirstNanos = now;
       }

@@ -34,7 +34,7 @@ record LocalRaft(
     ArchiveFeed archive =
         new ArchiveFeed(
             setup.config().archive() != null,
-            setup.ports().nanoTicker(),
+            setup.ports().ticker(),
             Thread::startVirtualThread);
     MembershipWatch membership =
         new MembershipWatch(

@@ -1,5 +1,6 @@
 package io.tidemark.node.cluster.member;
 
+import io.tidemark.clock.Ticker;
 import io.tidemark.core.fault.FaultHandler;
 import io.tidemark.crypto.MasterKeys;
 import io.tidemark.node.cluster.peer.DrainControl;
@@ -21,7 +22,7 @@ import java.util.random.RandomGenerator;
  * @param events is notified of Raft events
  * @param self the status that the node reports to peers
  * @param drainControl drains and resumes the node
- * @param nanoTicker elapsed time in nanoseconds
+ * @param ticker elapsed time in nanoseconds
  * @param random generates ids that must be unpredictable and unique
  */
 public record MemberPorts(
@@ -33,5 +34,5 @@ public record MemberPorts(
     RaftEvents events,
     SelfReport self,
     DrainControl drainControl,
-    LongSupplier nanoTicker,
+    Ticker ticker,
     RandomGenerator random) {}

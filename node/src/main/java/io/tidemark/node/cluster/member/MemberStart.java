@@ -82,9 +82,9 @@ public final class MemberStart {
             ports.events()::peerMismatch);
     HeartbeatClocks clocks =
         new HeartbeatClocks(
-            () -> Instant.ofEpochMilli(ports.self().clockMillis()), ports.nanoTicker());
+            () -> Instant.ofEpochMilli(ports.self().clockMillis()), ports.ticker());
     this.peerIdentity = new PeerIdentity(config.name(), clocks, ports.events()::peerMismatch);
-    this.foreignCalls = new ForeignCalls(config.name(), config.peers(), ports.nanoTicker());
+    this.foreignCalls = new ForeignCalls(config.name(), config.peers(), ports.ticker());
     peerIdentity.onForeignCall(foreignCalls::record);
     HostPort address = config.peers().getOrDefault(config.name(), config.raft());
     peerIdentity.setAddress(address);
@@ -160,7 +160,7 @@ public final class MemberStart {
       DataDirectory directory, StartExchange exchange, ExchangeClient client)
       throws IOException, StartRefusedException, InterruptedException {
     SecondClusterGuard guard =
-        new SecondClusterGuard(config, directory, foreignCalls, ports.nanoTicker());
+        new SecondClusterGuard(config, directory, foreignCalls, ports.ticker());
     guard.requireNoVerdict();
     Optional<Identity> existing = directory.identity();
     AddressBook addresses = AddressBook.open(directory.addresses());

@@ -1,5 +1,6 @@
 package io.tidemark.node.cluster.member;
 
+import io.tidemark.clock.Ticker;
 import io.tidemark.core.fault.FaultHandler;
 import io.tidemark.core.value.NodeName;
 import io.tidemark.node.cluster.exchange.ExchangeClient;
@@ -66,7 +67,7 @@ final class MemberWatches implements AutoCloseable {
   private final ProgressWatch ownProgress;
   private final Candidacy candidacy;
   private final long electionMillisMax;
-  private final LongSupplier nanos;
+  private final Ticker ticker;
   private final ScheduledExecutorService healthTimer = thread("tidemark-health");
   private final ScheduledExecutorService timer = thread("tidemark-member");
   private final ScheduledExecutorService diskTimer = thread("tidemark-member-disk");
@@ -80,16 +81,16 @@ final class MemberWatches implements AutoCloseable {
       InstantSource wall) {
     this.division = division;
     this.peerHealth = peerHealth;
-    this.nanos = setup.ports().nanoTicker();
+    this.ticker = setup.ports().ticker();
     this.log = division.progress();
     this.addressUpdate = new AddressUpdate(division, setup.addresses(), stateMachine::applied);
-    this.leaders = new LeaderWatch(division::leader, setup.ports().nanoTicker());
+    this.leaders = new LeaderWatch(division::leader, setup.ports().ticker());
     this.electionMillisMax = setup.config().limits().get(Limit.ELECTION_MILLIS_MAX);
     this.candidacy = new Candidacy(electionMillisMax);
     this.ownProgress = new ProgressWatch(log, peerHealth, candidacy);
     this.connections =
         new ConnectionWatch(
-            division, 2 * electionMillisMax, RECONNECT_MILLIS, setup.ports().nanoTicker());
+            division, 2 * electionMillisMax, RECONNECT_MILLIS, setup.ports().ticker());
     this.rollCallProbes =
         new RollCallProbes(
             division,
@@ -97,11 +98,11 @@ final class MemberWatches implements AutoCloseable {
             new ExchangeClient(setup.transport(), setup.peerIdentity()),
             peerHealth,
             membership,
-            setup.ports().nanoTicker());
+            setup.ports().ticker());
     this.rollCall =
-        new RollCall(rollCallProbes::others, rollCallProbes::send, setup.ports().nanoTicker());
+        new RollCall(rollCallProbes::others, rollCallProbes::send, setup.ports().ticker());
     this.largeRollCall =
-        new RollCall(rollCallProbes::others, rollCallProbes::sendLarge, setup.ports().nanoTicker());
+        new RollCall(rollCallProbes::others, rollCallProbes::sendLarge, setup.ports().ticker());
     this.guard = setup.guard();
     this.faults = setup.ports().faults();
     guard.raftStarted(() -> stateMachine.read(view -> view.cluster().epoch() > 1));
@@ -147,7 +148,7 @@ final class MemberWatches implements AutoCloseable {
   }
 
   private long nowMillis() {
-    return TimeUnit.NANOSECONDS.toMillis(nanos.getAsLong());
+    return TimeUnit.NANOSECONDS.toMillis(ticker.nanos());
   }
 
   private void watchHealth(LeadershipService leadership) {

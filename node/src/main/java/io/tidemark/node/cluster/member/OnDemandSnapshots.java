@@ -1,5 +1,6 @@
 package io.tidemark.node.cluster.member;
 
+import io.tidemark.clock.Ticker;
 import io.tidemark.core.value.LogPosition;
 import io.tidemark.node.cluster.peer.SnapshotResult;
 import io.tidemark.node.cluster.peer.SnapshotResult.Verdict;
@@ -13,7 +14,7 @@ import java.util.function.LongSupplier;
 final class OnDemandSnapshots {
 
   private final Source source;
-  private final LongSupplier nanoTicker;
+  private final Ticker ticker;
   private final AtomicBoolean taking = new AtomicBoolean();
 
   /** Creates and describes snapshots. */
@@ -33,9 +34,9 @@ final class OnDemandSnapshots {
     CompletableFuture<LogPosition> take();
   }
 
-  OnDemandSnapshots(Source source, LongSupplier nanoTicker) {
+  OnDemandSnapshots(Source source, Ticker ticker) {
     this.source = source;
-    this.nanoTicker = nanoTicker;
+    this.ticker = ticker;
   }
 
   /** Takes a snapshot. Completes normally once the file is durable or the attempt has failed. */
@@ -44,7 +45,7 @@ final class OnDemandSnapshots {
       return CompletableFuture.completedFuture(
           SnapshotResult.notTaken(Verdict.BUSY, "a snapshot is being taken already"));
     }
-    long begun = nanoTicker.getAsLong();
+    long begun = ticker.nanos();
     LogPosition before = source.newest();
     return begin()
         .thenApply(
@@ -54,7 +55,7 @@ final class OnDemandSnapshots {
                     newest.term(),
                     newest.index(),
                     source.newestBytes(),
-                    TimeUnit.NANOSECONDS.toMillis(nanoTicker.getAsLong() - begun),
+                    TimeUnit.NANOSECONDS.toMillis(ticker.nanos() - begun),
                     ""))
         .exceptionally(thrown -> SnapshotResult.notTaken(Verdict.FAILED, Causes.message(thrown)))
         .whenComplete((take, thrown) -> taking.set(false));

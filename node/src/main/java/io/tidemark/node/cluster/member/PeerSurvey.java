@@ -1,5 +1,6 @@
 package io.tidemark.node.cluster.member;
 
+import io.tidemark.clock.Ticker;
 import io.tidemark.core.issuer.IssuerRecord;
 import io.tidemark.core.value.IncarnationNumber;
 import io.tidemark.core.value.LogPosition;
@@ -63,7 +64,7 @@ final class PeerSurvey implements Peers {
   private final Leadership leadership;
   private final PeerHealth health;
   private final Supplier<SortedMap<IncarnationNumber, IssuerRecord>> issuers;
-  private final LongSupplier nanoTicker;
+  private final Ticker ticker;
 
   /**
    * @param local handles the requests that are addressed to this node
@@ -76,7 +77,7 @@ final class PeerSurvey implements Peers {
       Leadership leadership,
       PeerHealth health,
       Supplier<SortedMap<IncarnationNumber, IssuerRecord>> issuers,
-      LongSupplier nanoTicker) {
+      Ticker ticker) {
     this.issuers = issuers;
     this.division = division;
     this.client = client;
@@ -84,7 +85,7 @@ final class PeerSurvey implements Peers {
     this.local = local;
     this.leadership = leadership;
     this.health = health;
-    this.nanoTicker = nanoTicker;
+    this.ticker = ticker;
   }
 
   @Override
@@ -110,7 +111,7 @@ final class PeerSurvey implements Peers {
   @Override
   public CompletableFuture<List<MemberStatus>> statuses(long timeoutMillis) {
     SortedMap<NodeName, HostPort> voters = division.voters();
-    long sentNanos = nanoTicker.getAsLong();
+    long sentNanos = ticker.nanos();
     List<CompletableFuture<MemberStatus>> statuses = new ArrayList<>();
     allMembers()
         .forEach(
@@ -128,7 +129,7 @@ final class PeerSurvey implements Peers {
     MemberStatus.Role role = MemberStatus.Role.VOTER;
     return address == null
         ? CompletableFuture.completedFuture(down(name, role, "", false))
-        : requestStatus(name, role, address, nanoTicker.getAsLong(), timeoutMillis);
+        : requestStatus(name, role, address, ticker.nanos(), timeoutMillis);
   }
 
   private CompletableFuture<MemberStatus> requestStatus(
@@ -371,7 +372,7 @@ final class PeerSurvey implements Peers {
   }
 
   private long sinceMillis(long nanos) {
-    return (nanoTicker.getAsLong() - nanos) / 1_000_000;
+    return (ticker.nanos() - nanos) / 1_000_000;
   }
 
   /**

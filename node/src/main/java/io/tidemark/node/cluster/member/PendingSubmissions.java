@@ -1,5 +1,6 @@
 package io.tidemark.node.cluster.member;
 
+import io.tidemark.clock.Ticker;
 import io.tidemark.core.value.NodeName;
 import io.tidemark.node.log.Submission;
 import java.util.Set;
@@ -20,7 +21,7 @@ final class PendingSubmissions {
 
   private static final long NANOS_PER_MILLI = 1_000_000;
 
-  private final LongSupplier nanoTicker;
+  private final Ticker ticker;
   private final Set<InFlight> all = ConcurrentHashMap.newKeySet();
 
   private static final class InFlight {
@@ -37,8 +38,8 @@ final class PendingSubmissions {
     }
   }
 
-  PendingSubmissions(LongSupplier nanoTicker) {
-    this.nanoTicker = nanoTicker;
+  PendingSubmissions(Ticker ticker) {
+    this.ticker = ticker;
   }
 
   /**
@@ -47,7 +48,7 @@ final class PendingSubmissions {
    */
   CompletableFuture<Submission> track(
       NodeName leader, CompletableFuture<Submission> response, long timeoutMillis) {
-    InFlight request = new InFlight(leader, timeoutMillis, nanoTicker.getAsLong());
+    InFlight request = new InFlight(leader, timeoutMillis, ticker.nanos());
     all.add(request);
     var _ =
         response.whenComplete(
@@ -69,7 +70,7 @@ final class PendingSubmissions {
    * @param leader the current leader, or null
    */
   void poll(@Nullable NodeName leader) {
-    long now = nanoTicker.getAsLong();
+    long now = ticker.nanos();
     all.removeIf(request -> abandonIfStale(request, leader, now));
   }
 

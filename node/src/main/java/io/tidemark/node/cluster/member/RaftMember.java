@@ -1,5 +1,6 @@
 package io.tidemark.node.cluster.member;
 
+import io.tidemark.clock.Ticker;
 import io.tidemark.core.access.RootKey;
 import io.tidemark.core.access.TokenIssuerName;
 import io.tidemark.core.command.Entry;
@@ -94,10 +95,10 @@ public final class RaftMember implements LocalMember, AutoCloseable {
     this.client = new ExchangeClient(setup.transport(), setup.peerIdentity());
     this.division =
         new Division(raft.server(), RaftServers.groupIdOf(setup.identity()), setup.addresses());
-    this.pending = new PendingSubmissions(setup.ports().nanoTicker());
+    this.pending = new PendingSubmissions(setup.ports().ticker());
     this.gate = raft.archive().gate();
     Submitter submitter =
-        new Submitter(division, pending, gate, raft.archive().guard(), setup.ports().nanoTicker());
+        new Submitter(division, pending, gate, raft.archive().guard(), setup.ports().ticker());
     this.route = new LogRoute(division, submitter, client, pending);
     PeerHealth peerHealth = new PeerHealth();
     this.leadership = new Leadership(division, client, this::leadershipService);
@@ -110,7 +111,7 @@ public final class RaftMember implements LocalMember, AutoCloseable {
             leadership,
             peerHealth,
             () -> stateMachine.read(IssuerRecord::live),
-            setup.ports().nanoTicker());
+            setup.ports().ticker());
     this.peers = survey;
     CatchUp catchUp =
         new CatchUp(raft.waits(), this::appliedIndex, division::commitIndex, division::catchUp);
@@ -168,22 +169,22 @@ public final class RaftMember implements LocalMember, AutoCloseable {
         watches.newLeadershipService(
             new LeadershipPorts(watches.progress(), archiver, survey, leadership),
             setup.config().zones());
-    LongSupplier nanos = setup.ports().nanoTicker();
+    Ticker ticker = setup.ports().ticker();
     VoterClocks clocks =
-        new VoterClocks(division.self(), survey::voterClocks, survey::heartbeatClocks, wall, nanos);
+        new VoterClocks(division.self(), survey::voterClocks, survey::heartbeatClocks, wall, ticker);
     raft.exchange()
         .open(
             new MemberExchange.Running(
                 division,
                 submitter,
-                new LeaderClocks(division.self(), clocks, submitter::submit, wall, nanos),
+                new LeaderClocks(division.self(), clocks, submitter::submit, wall, ticker),
                 indexes,
                 catchUp,
                 leadership,
                 changes,
                 raft.membership(),
                 new OnDemandSnapshots(
-                    new ReplicaSnapshotSource(stateMachine, files), setup.ports().nanoTicker()),
+                    new ReplicaSnapshotSource(stateMachine, files), setup.ports().ticker()),
                 checkpoints,
                 reload -> keyReporter.report(reload),
                 issuers,

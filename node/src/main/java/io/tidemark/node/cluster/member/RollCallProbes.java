@@ -1,5 +1,6 @@
 package io.tidemark.node.cluster.member;
 
+import io.tidemark.clock.Ticker;
 import io.tidemark.core.value.NodeName;
 import io.tidemark.node.cluster.exchange.ExchangeClient;
 import io.tidemark.node.cluster.exchange.PeerRpc;
@@ -28,7 +29,7 @@ record RollCallProbes(
     ExchangeClient largeClient,
     PeerHealth health,
     MembershipWatch membership,
-    LongSupplier nanos) {
+    Ticker ticker) {
 
   private static final long CONNECTING_MILLIS_MAX = 1_000;
 
@@ -50,7 +51,7 @@ record RollCallProbes(
     boolean leaving = division.isLeaving();
     Probe.Request request = new Probe.Request(division.self().value(), !leaving, null);
     long millisMax = client.hasConnection(address) ? CONNECTED_MILLIS_MAX : CONNECTING_MILLIS_MAX;
-    long sentNanos = nanos.getAsLong();
+    long sentNanos = ticker.nanos();
     return client
         .call(member, address, PeerRpc.PROBE, request, millisMax)
         .whenComplete(
@@ -63,7 +64,7 @@ record RollCallProbes(
                 health.failed(member);
               } else {
                 health.responded(
-                    member, report, TimeUnit.NANOSECONDS.toMillis(nanos.getAsLong() - sentNanos));
+                    member, report, TimeUnit.NANOSECONDS.toMillis(ticker.nanos() - sentNanos));
               }
               if (thrown != null) {
                 client.disconnect(address);

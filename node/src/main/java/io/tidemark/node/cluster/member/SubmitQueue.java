@@ -1,5 +1,6 @@
 package io.tidemark.node.cluster.member;
 
+import io.tidemark.clock.Ticker;
 import io.tidemark.node.log.Submission;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -20,7 +21,7 @@ import java.util.function.Supplier;
 final class SubmitQueue {
   static final int ENTRIES_MAX = 4_096;
 
-  private final LongSupplier nanos;
+  private final Ticker ticker;
 
   /** Needs no closing, because the thread ends when it is idle. */
   private final Executor thread =
@@ -32,19 +33,19 @@ final class SubmitQueue {
           new LinkedBlockingQueue<>(ENTRIES_MAX),
           Thread.ofPlatform().daemon().name("tidemark-submit").factory());
 
-  SubmitQueue(LongSupplier nanos) {
-    this.nanos = nanos;
+  SubmitQueue(Ticker ticker) {
+    this.ticker = ticker;
   }
 
   /** Runs an append, or refuses it if the queue is full or its turn comes after the timeout. */
   CompletableFuture<Submission> add(
       Supplier<CompletableFuture<Submission>> append, long timeoutMillis) {
-    long deadlineNanos = nanos.getAsLong() + TimeUnit.MILLISECONDS.toNanos(timeoutMillis);
+    long deadlineNanos = ticker.nanos() + TimeUnit.MILLISECONDS.toNanos(timeoutMillis);
     CompletableFuture<Boolean> inTime = new CompletableFuture<>();
     CompletableFuture<Submission> submission =
         inTime.thenCompose(yes -> yes ? append.get() : stalled());
     try {
-      thread.execute(() -> inTime.complete(nanos.getAsLong() - deadlineNanos < 0));
+      thread.execute(() -> inTime.complete(ticker.nanos() - deadlineNanos < 0));
     } catch (RejectedExecutionException full) {
       return stalled();
     }

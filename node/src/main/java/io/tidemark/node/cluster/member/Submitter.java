@@ -1,5 +1,6 @@
 package io.tidemark.node.cluster.member;
 
+import io.tidemark.clock.Ticker;
 import io.tidemark.core.archive.ArchiveRules;
 import io.tidemark.encoding.EncodingException;
 import io.tidemark.encoding.EntryEncoding;
@@ -41,7 +42,7 @@ final class Submitter {
   private final PendingSubmissions pending;
   private final ReplyGate gate;
   private final RollbackGuard guard;
-  private final LongSupplier nanos;
+  private final Ticker ticker;
   private final SubmitQueue queue;
 
   Submitter(
@@ -49,13 +50,13 @@ final class Submitter {
       PendingSubmissions pending,
       ReplyGate gate,
       RollbackGuard guard,
-      LongSupplier nanos) {
+      Ticker ticker) {
     this.division = division;
     this.pending = pending;
     this.gate = gate;
     this.guard = guard;
-    this.nanos = nanos;
-    this.queue = new SubmitQueue(nanos);
+    this.ticker = ticker;
+    this.queue = new SubmitQueue(ticker);
   }
 
   /**
@@ -74,7 +75,7 @@ final class Submitter {
       return CompletableFuture.completedFuture(refusal);
     }
     long deadlineNanos =
-        nanos.getAsLong()
+        ticker.nanos()
             + TimeUnit.MILLISECONDS.toNanos(
                 timeoutMillis - Math.min(GATE_MARGIN_MILLIS, timeoutMillis / 4));
     return pending.track(
@@ -105,7 +106,7 @@ final class Submitter {
     return gate.isGated()
             && submission instanceof Submission.Committed committed
             && !isExempt(entry)
-        ? gate.hold(committed, TimeUnit.NANOSECONDS.toMillis(deadlineNanos - nanos.getAsLong()))
+        ? gate.hold(committed, TimeUnit.NANOSECONDS.toMillis(deadlineNanos - ticker.nanos()))
         : CompletableFuture.completedFuture(submission);
   }
 

@@ -1,5 +1,6 @@
 package io.tidemark.node.cluster.process;
 
+import io.tidemark.clock.Ticker;
 import io.tidemark.core.command.Entry;
 import io.tidemark.core.command.Envelope;
 import io.tidemark.node.log.LogWriter;
@@ -21,15 +22,15 @@ public final class ClockCarryingLog implements LogWriter {
   private final ReplicatedLog log;
   private final VoterClocks clocks;
   private final ClockJumps jumps;
-  private final LongSupplier nanos;
+  private final Ticker ticker;
 
   /** Wraps the log that receives the entries. */
   public ClockCarryingLog(
-      ReplicatedLog log, VoterClocks clocks, ClockJumps jumps, LongSupplier nanos) {
+      ReplicatedLog log, VoterClocks clocks, ClockJumps jumps, Ticker ticker) {
     this.log = log;
     this.clocks = clocks;
     this.jumps = jumps;
-    this.nanos = nanos;
+    this.ticker = ticker;
   }
 
   @Override
@@ -52,10 +53,10 @@ public final class ClockCarryingLog implements LogWriter {
 
   private CompletableFuture<Submission> submitAfter(
       CompletableFuture<Void> recent, Entry entry, long timeoutMillis) {
-    long begun = nanos.getAsLong();
+    long begun = ticker.nanos();
     return recent.thenCompose(
         _ -> {
-          long waitedMillis = TimeUnit.NANOSECONDS.toMillis(nanos.getAsLong() - begun);
+          long waitedMillis = TimeUnit.NANOSECONDS.toMillis(ticker.nanos() - begun);
           return withClocks(entry, Math.max(timeoutMillis - waitedMillis, timeoutMillis / 2));
         });
   }

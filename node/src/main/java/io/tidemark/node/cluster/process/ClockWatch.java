@@ -1,5 +1,6 @@
 package io.tidemark.node.cluster.process;
 
+import io.tidemark.clock.Ticker;
 import io.tidemark.core.value.NodeName;
 import io.tidemark.node.cluster.peer.MemberStatus;
 import io.tidemark.node.cluster.peer.Peers;
@@ -31,19 +32,19 @@ public final class ClockWatch {
 
   private final NodeName self;
   private final Peers peers;
-  private final LongSupplier nanos;
+  private final Ticker ticker;
   private long warnedNanos;
   private volatile @Nullable ClockOffset off;
 
   /**
    * Creates a watch that has detected no offset yet.
    *
-   * @param nanos elapsed time
+   * @param ticker elapsed time
    */
-  public ClockWatch(NodeName self, Peers peers, LongSupplier nanos) {
+  public ClockWatch(NodeName self, Peers peers, Ticker ticker) {
     this.self = self;
     this.peers = peers;
-    this.nanos = nanos;
+    this.ticker = ticker;
   }
 
   /**
@@ -63,8 +64,8 @@ public final class ClockWatch {
       if (before != null) {
         LOG.info("the clock of this machine agrees with the other voters' again");
       }
-    } else if (before == null || nanos.getAsLong() - warnedNanos >= REPEAT_NANOS) {
-      warnedNanos = nanos.getAsLong();
+    } else if (before == null || ticker.nanos() - warnedNanos >= REPEAT_NANOS) {
+      warnedNanos = ticker.nanos();
       long here = own.orElseThrow().process().clockMillis();
       LOG.warn(
           "the clock of this machine says {}, and is {} the other voters', which say {}; check its"

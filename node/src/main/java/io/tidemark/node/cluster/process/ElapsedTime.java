@@ -1,6 +1,6 @@
 package io.tidemark.node.cluster.process;
 
-import io.tidemark.node.support.Ticker;
+import io.tidemark.clock.Ticker;
 import java.lang.foreign.FunctionDescriptor;
 import java.lang.foreign.Linker;
 import java.lang.foreign.MemorySegment;

@@ -1,5 +1,6 @@
 package io.tidemark.node.cluster.process;
 
+import io.tidemark.clock.Ticker;
 import io.tidemark.core.incarnation.IncarnationCommand;
 import io.tidemark.core.state.AgeRecord;
 import io.tidemark.core.state.View;
@@ -34,7 +35,7 @@ public final class ExtraClockReports {
   private final Proposer proposer;
   private final StateReader state;
   private final BooleanSupplier isLeader;
-  private final LongSupplier nanos;
+  private final Ticker ticker;
   private final AtomicInteger changesRunning = new AtomicInteger();
 
   // Used only by the polling thread.
@@ -53,13 +54,13 @@ public final class ExtraClockReports {
       Proposer proposer,
       StateReader state,
       BooleanSupplier isLeader,
-      LongSupplier nanos) {
+      Ticker ticker) {
     this.self = self;
     this.proposer = proposer;
     this.state = state;
     this.isLeader = isLeader;
-    this.nanos = nanos;
-    this.lastNanos = nanos.getAsLong() - PAUSE_NANOS_MIN;
+    this.ticker = ticker;
+    this.lastNanos = ticker.nanos() - PAUSE_NANOS_MIN;
   }
 
   /** Wraps membership changes so that replicated time is current before and during each one. */
@@ -82,7 +83,7 @@ public final class ExtraClockReports {
    * @param majorityMillis this node's estimate of the majority's time
    */
   public void poll(long majorityMillis) {
-    long now = nanos.getAsLong();
+    long now = ticker.nanos();
     if (!lastReport.isDone() || now - lastNanos < PAUSE_NANOS_MIN) {
       return;
     }

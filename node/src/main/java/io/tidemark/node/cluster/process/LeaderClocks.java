@@ -1,5 +1,6 @@
 package io.tidemark.node.cluster.process;
 
+import io.tidemark.clock.Ticker;
 import io.tidemark.core.command.Entry;
 import io.tidemark.core.value.NodeName;
 import io.tidemark.encoding.EncodingException;
@@ -24,7 +25,7 @@ public final class LeaderClocks {
   private final VoterClocks clocks;
   private final BiFunction<byte[], Long, CompletableFuture<Submission>> log;
   private final InstantSource wall;
-  private final LongSupplier nanos;
+  private final Ticker ticker;
 
   /**
    * Wraps the leader's log.
@@ -36,23 +37,23 @@ public final class LeaderClocks {
       VoterClocks clocks,
       BiFunction<byte[], Long, CompletableFuture<Submission>> log,
       InstantSource wall,
-      LongSupplier nanos) {
+      Ticker ticker) {
     this.self = self;
     this.clocks = clocks;
     this.log = log;
     this.wall = wall;
-    this.nanos = nanos;
+    this.ticker = ticker;
   }
 
   /** Submits an encoded entry with recent clocks. */
   public CompletableFuture<Submission> submit(byte[] entry, long timeoutMillis) {
-    long begun = nanos.getAsLong();
+    long begun = ticker.nanos();
     return clocks
         .recent()
         .thenCompose(
             _ -> {
               long leftMillis =
-                  timeoutMillis - TimeUnit.NANOSECONDS.toMillis(nanos.getAsLong() - begun);
+                  timeoutMillis - TimeUnit.NANOSECONDS.toMillis(ticker.nanos() - begun);
               return log.apply(withClocks(entry), Math.max(leftMillis, timeoutMillis / 2));
             });
   }

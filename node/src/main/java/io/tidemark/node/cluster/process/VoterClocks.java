@@ -1,5 +1,6 @@
 package io.tidemark.node.cluster.process;
 
+import io.tidemark.clock.Ticker;
 import io.tidemark.core.value.ClockReadings;
 import io.tidemark.core.value.NodeName;
 import io.tidemark.node.cluster.peer.ReceivedClocks;
@@ -44,7 +45,7 @@ public final class VoterClocks {
   private final LongFunction<Map<NodeName, CompletableFuture<Long>>> request;
   private final Supplier<Optional<ReceivedClocks>> received;
   private final InstantSource wall;
-  private final LongSupplier nanos;
+  private final Ticker ticker;
   private final Map<NodeName, Reading> latest = new ConcurrentHashMap<>();
   private volatile Set<NodeName> voters = Set.of();
   private long roundNanos;
@@ -63,12 +64,12 @@ public final class VoterClocks {
       LongFunction<Map<NodeName, CompletableFuture<Long>>> request,
       Supplier<Optional<ReceivedClocks>> received,
       InstantSource wall,
-      LongSupplier nanos) {
+      Ticker ticker) {
     this.self = self;
     this.request = request;
     this.received = received;
     this.wall = wall;
-    this.nanos = nanos;
+    this.ticker = ticker;
   }
 
   /** Completes once the readings are recent, or the voters have had their time to respond. */
@@ -81,7 +82,7 @@ public final class VoterClocks {
     CompletableFuture<Void> round;
     CompletableFuture<Void> ready;
     synchronized (this) {
-      long now = nanos.getAsLong();
+      long now = ticker.nanos();
       if (awaited != null && now - roundNanos < RENEW_NANOS) {
         return awaited;
       }
@@ -96,7 +97,7 @@ public final class VoterClocks {
   public CompletableFuture<Void> refresh() {
     CompletableFuture<Void> round = new CompletableFuture<>();
     synchronized (this) {
-      var _ = begin(round, nanos.getAsLong());
+      var _ = begin(round, ticker.nanos());
     }
     read(round);
     return round;
@@ -113,7 +114,7 @@ public final class VoterClocks {
 
   /** Returns the other voters' clock readings from the last second. */
   public Map<NodeName, Long> readings() {
-    return readingsSince(nanos.getAsLong() - TimeUnit.MILLISECONDS.toNanos(VALID_MILLIS));
+    return readingsSince(ticker.nanos() - TimeUnit.MILLISECONDS.toNanos(VALID_MILLIS));
   }
 
   /**
@@ -137,7 +138,7 @@ public final class VoterClocks {
   /** Completes the round as soon as a majority agrees, so that a dead voter delays nothing. */
   private void read(CompletableFuture<Void> round) {
     var _ = round.completeOnTimeout(null, WAIT_MILLIS_MAX, TimeUnit.MILLISECONDS);
-    long requested = nanos.getAsLong();
+    long requested = ticker.nanos();
     Map<NodeName, CompletableFuture<Long>> responses = request.apply(VALID_MILLIS);
     voters = Set.copyOf(responses.keySet());
     CompletableFuture<?>[] stored =
@@ -155,7 +156,7 @@ public final class VoterClocks {
 
   /** Dates the readings as early as they can be, so that they replace none from a later refresh. */
   private void adopt(ReceivedClocks clocks) {
-    long earliest = nanos.getAsLong() - STALE_NANOS;
+    long earliest = ticker.nanos() - STALE_NANOS;
     voters = clocks.voters();
     clocks.otherMillis().forEach((node, millis) -> keepNewer(node, new Reading(millis, earliest)));
   }

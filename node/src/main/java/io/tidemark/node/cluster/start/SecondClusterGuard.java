@@ -1,5 +1,6 @@
 package io.tidemark.node.cluster.start;
 
+import io.tidemark.clock.Ticker;
 import io.tidemark.core.fault.Fault;
 import io.tidemark.core.fault.FaultHandler;
 import io.tidemark.node.cluster.exchange.MemberCall;
@@ -47,7 +48,7 @@ public final class SecondClusterGuard {
   private final NodeConfig config;
   private final DataDirectory directory;
   private final ForeignCalls calls;
-  private final LongSupplier nanoTicker;
+  private final Ticker ticker;
   private long listeningSinceNanos;
   private boolean formingCluster;
   private boolean halted;
@@ -55,12 +56,12 @@ public final class SecondClusterGuard {
 
   /** The Raft port must be bound already. */
   public SecondClusterGuard(
-      NodeConfig config, DataDirectory directory, ForeignCalls calls, LongSupplier nanoTicker) {
+      NodeConfig config, DataDirectory directory, ForeignCalls calls, Ticker ticker) {
     this.config = config;
     this.directory = directory;
     this.calls = calls;
-    this.nanoTicker = nanoTicker;
-    this.listeningSinceNanos = nanoTicker.getAsLong();
+    this.ticker = ticker;
+    this.listeningSinceNanos = ticker.nanos();
   }
 
   /** Refuses a directory that was found to hold a second cluster. */
@@ -100,7 +101,7 @@ public final class SecondClusterGuard {
    */
   public void raftStarted(BooleanSupplier beganWithRestore) {
     Identity identity = directory.identity().orElseThrow();
-    listeningSinceNanos = nanoTicker.getAsLong();
+    listeningSinceNanos = ticker.nanos();
     restored = beganWithRestore;
     formingCluster =
         identity.phase() == Identity.Phase.FORMED
@@ -157,7 +158,7 @@ public final class SecondClusterGuard {
   }
 
   private long listenedMillis() {
-    return TimeUnit.NANOSECONDS.toMillis(nanoTicker.getAsLong() - listeningSinceNanos);
+    return TimeUnit.NANOSECONDS.toMillis(ticker.nanos() - listeningSinceNanos);
   }
 
   private void record(MemberCall call) throws IOException {

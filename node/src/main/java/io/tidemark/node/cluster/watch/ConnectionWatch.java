@@ -1,5 +1,6 @@
 package io.tidemark.node.cluster.watch;
 
+import io.tidemark.clock.Ticker;
 import io.tidemark.core.value.NodeName;
 import java.util.HashMap;
 import java.util.Map;
@@ -49,7 +50,7 @@ public final class ConnectionWatch {
   private final Raft raft;
   private final long silenceMillisMax;
   private final long retryMillis;
-  private final LongSupplier nanoTicker;
+  private final Ticker ticker;
   private final Map<NodeName, Attempt> last = new HashMap<>();
 
   /** The latest reconnect attempt, numbered from 1, to a peer that has not responded since. */
@@ -65,15 +66,15 @@ public final class ConnectionWatch {
    * @param retryMillis the timeout of the first reconnect attempts
    */
   public ConnectionWatch(
-      Raft raft, long silenceMillisMax, long retryMillis, LongSupplier nanoTicker) {
+      Raft raft, long silenceMillisMax, long retryMillis, Ticker ticker) {
     this.raft = raft;
     this.silenceMillisMax = silenceMillisMax;
     this.retryMillis = retryMillis;
-    this.nanoTicker = nanoTicker;
+    this.ticker = ticker;
   }
 
   public void poll() {
-    long now = nanoTicker.getAsLong();
+    long now = ticker.nanos();
     SortedMap<NodeName, Long> silent = raft.unresponsiveMillis();
     last.keySet().retainAll(silent.keySet());
     silent.forEach(

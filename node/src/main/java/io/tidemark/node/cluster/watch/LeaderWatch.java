@@ -1,5 +1,6 @@
 package io.tidemark.node.cluster.watch;
 
+import io.tidemark.clock.Ticker;
 import io.tidemark.core.value.NodeName;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
@@ -12,13 +13,13 @@ import org.jspecify.annotations.Nullable;
 public final class LeaderWatch {
 
   private final Supplier<@Nullable NodeName> leader;
-  private final LongSupplier nanoTicker;
+  private final Ticker ticker;
   private long leaderlessSinceNanos;
 
-  public LeaderWatch(Supplier<@Nullable NodeName> leader, LongSupplier nanoTicker) {
+  public LeaderWatch(Supplier<@Nullable NodeName> leader, Ticker ticker) {
     this.leader = leader;
-    this.nanoTicker = nanoTicker;
-    this.leaderlessSinceNanos = nanoTicker.getAsLong();
+    this.ticker = ticker;
+    this.leaderlessSinceNanos = ticker.nanos();
   }
 
   /**
@@ -28,7 +29,7 @@ public final class LeaderWatch {
     if (leader.get() != null) {
       leaderlessSinceNanos = Long.MAX_VALUE;
     } else if (leaderlessSinceNanos == Long.MAX_VALUE) {
-      leaderlessSinceNanos = nanoTicker.getAsLong();
+      leaderlessSinceNanos = ticker.nanos();
     }
     return leaderlessSinceNanos;
   }

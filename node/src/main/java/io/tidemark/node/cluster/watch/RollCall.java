@@ -1,5 +1,6 @@
 package io.tidemark.node.cluster.watch;
 
+import io.tidemark.clock.Ticker;
 import io.tidemark.core.value.NodeName;
 import io.tidemark.node.config.HostPort;
 import java.util.HashMap;
@@ -27,7 +28,7 @@ public final class RollCall {
 
   private final Supplier<Map<NodeName, HostPort>> others;
   private final BiFunction<NodeName, HostPort, CompletableFuture<?>> call;
-  private final LongSupplier nanoTicker;
+  private final Ticker ticker;
   private final Map<NodeName, Call> latest = new HashMap<>();
 
   private record Call(long sentNanos, CompletableFuture<?> response) {
@@ -46,14 +47,14 @@ public final class RollCall {
   public RollCall(
       Supplier<Map<NodeName, HostPort>> others,
       BiFunction<NodeName, HostPort, CompletableFuture<?>> call,
-      LongSupplier nanoTicker) {
+      Ticker ticker) {
     this.others = others;
     this.call = call;
-    this.nanoTicker = nanoTicker;
+    this.ticker = ticker;
   }
 
   public void poll() {
-    long now = nanoTicker.getAsLong();
+    long now = ticker.nanos();
     Map<NodeName, HostPort> members = others.get();
     latest.keySet().retainAll(members.keySet());
     members.forEach(

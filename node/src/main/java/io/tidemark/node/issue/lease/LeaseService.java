@@ -1,5 +1,6 @@
 package io.tidemark.node.issue.lease;
 
+import io.tidemark.clock.Ticker;
 import io.tidemark.core.command.Outcome;
 import io.tidemark.core.incarnation.IncarnationCommand;
 import io.tidemark.core.lease.LeaseCommand;
@@ -49,25 +50,25 @@ public final class LeaseService {
   private final ClientCommands commands;
   private final ClusterState state;
   private final VoterClocks clocks;
-  private final LongSupplier nanos;
+  private final Ticker ticker;
   private final TenantShares shares;
   private final PollPause pause = new PollPause(Duration.ofMillis(100));
 
   /**
    * Creates the service.
    *
-   * @param nanos monotonic clock
+   * @param ticker monotonic clock
    */
   public LeaseService(
       ClientCommands commands,
       ClusterState state,
       TenantShares shares,
       VoterClocks clocks,
-      LongSupplier nanos) {
+      Ticker ticker) {
     this.commands = commands;
     this.state = state;
     this.clocks = clocks;
-    this.nanos = nanos;
+    this.ticker = ticker;
     this.shares = shares;
   }
 
@@ -122,11 +123,11 @@ public final class LeaseService {
       RequestContext context, NamespaceName lease, long token, Duration wait) {
     NamespaceKey key = new NamespaceKey(context.tenant(), lease);
     TenantCheck tenant = new TenantCheck(state, context.tenant());
-    long end = nanos.getAsLong() + Math.min(wait.toNanos(), WAIT_MAX.toNanos());
+    long end = ticker.nanos() + Math.min(wait.toNanos(), WAIT_MAX.toNanos());
     while (true) {
       Optional<Held> held = holder(context, lease);
       tenant.requireNotDeleted();
-      long now = nanos.getAsLong();
+      long now = ticker.nanos();
       if (held.isEmpty()
           || held.get().token() != token
           || now - end >= 0
@@ -143,8 +144,8 @@ public final class LeaseService {
   private void parkWhileHeld(
       RequestContext context, NamespaceKey key, long token, long untilNanos) {
     do {
-      pause.park(key.tenant(), untilNanos - nanos.getAsLong());
-    } while (nanos.getAsLong() - untilNanos < 0
+      pause.park(key.tenant(), untilNanos - ticker.nanos());
+    } while (ticker.nanos() - untilNanos < 0
         && !Thread.currentThread().isInterrupted()
         && !context.running().isUnwanted()
         && state

@@ -2,7 +2,7 @@ package io.tidemark.node.issue.period;
 
 import io.tidemark.node.config.Limit;
 import io.tidemark.node.config.NodeLimits;
-import io.tidemark.node.support.Ticker;
+import io.tidemark.clock.Ticker;
 import java.time.InstantSource;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;

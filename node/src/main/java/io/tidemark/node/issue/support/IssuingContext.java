@@ -10,7 +10,7 @@ import io.tidemark.node.log.DiskGuard;
 import io.tidemark.node.log.LeaderTracker;
 import io.tidemark.node.log.Proposer;
 import io.tidemark.node.log.TenantShares;
-import io.tidemark.node.support.Ticker;
+import io.tidemark.clock.Ticker;
 import java.time.InstantSource;
 
 /**

@@ -1,5 +1,6 @@
 package io.tidemark.node.issuer.feed;
 
+import io.tidemark.clock.Ticker;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -14,7 +15,7 @@ final class Acknowledgements {
   /** A running issuer renews its watch every second. */
   private static final long SILENCE_NANOS_MAX = TimeUnit.SECONDS.toNanos(3);
 
-  private final LongSupplier nanos;
+  private final Ticker ticker;
   private final Map<Long, Acknowledged> byIncarnation = new HashMap<>();
   private final Set<Wait> waits = ConcurrentHashMap.newKeySet();
   private long sweptNanos;
@@ -23,14 +24,14 @@ final class Acknowledgements {
 
   private record Wait(long index, CompletableFuture<Boolean> done) {}
 
-  Acknowledgements(LongSupplier nanos) {
-    this.nanos = nanos;
-    this.sweptNanos = nanos.getAsLong();
+  Acknowledgements(Ticker ticker) {
+    this.ticker = ticker;
+    this.sweptNanos = ticker.nanos();
   }
 
   void add(long incarnation, long index) {
     synchronized (this) {
-      long now = nanos.getAsLong();
+      long now = ticker.nanos();
       byIncarnation.put(incarnation, new Acknowledged(index, now));
       if (now - sweptNanos >= SILENCE_NANOS_MAX) {
         removeSilent();
@@ -72,7 +73,7 @@ final class Acknowledgements {
   }
 
   private synchronized void removeSilent() {
-    sweptNanos = nanos.getAsLong();
+    sweptNanos = ticker.nanos();
     byIncarnation.values().removeIf(last -> sweptNanos - last.atNanos() >= SILENCE_NANOS_MAX);
   }
 }

@@ -1,5 +1,6 @@
 package io.tidemark.node.issuer.feed;
 
+import io.tidemark.clock.Ticker;
 import io.tidemark.node.cluster.exchange.IssuerWatch;
 import io.tidemark.node.config.HostPort;
 import io.tidemark.node.service.ForwardingKey;
@@ -24,15 +25,15 @@ final class HttpPort {
 
   private final String address;
   private final @Nullable TlsFiles tls;
-  private final LongSupplier nanos;
+  private final Ticker ticker;
   private final ForwardingKey key = ForwardingKey.generate();
   private final List<String> certificates = new ArrayList<>();
   private long readNanos;
 
-  HttpPort(HostPort address, @Nullable TlsFiles tls, LongSupplier nanos) {
+  HttpPort(HostPort address, @Nullable TlsFiles tls, Ticker ticker) {
     this.address = address.toString();
     this.tls = tls;
-    this.nanos = nanos;
+    this.ticker = ticker;
     readCertificate();
   }
 
@@ -42,7 +43,7 @@ final class HttpPort {
 
   /** Returns null if the certificate is unknown. May read files. */
   synchronized IssuerWatch.@Nullable Http describe() {
-    if (nanos.getAsLong() - readNanos >= REREAD_NANOS) {
+    if (ticker.nanos() - readNanos >= REREAD_NANOS) {
       readCertificate();
     }
     return tls != null && certificates.isEmpty()
@@ -51,7 +52,7 @@ final class HttpPort {
   }
 
   private void readCertificate() {
-    readNanos = nanos.getAsLong();
+    readNanos = ticker.nanos();
     if (tls == null) {
       return;
     }

@@ -1,5 +1,6 @@
 package io.tidemark.node.issuer.feed;
 
+import io.tidemark.clock.Ticker;
 import io.tidemark.core.command.Entry;
 import io.tidemark.core.command.Envelope;
 import io.tidemark.core.command.Reply;
@@ -34,7 +35,7 @@ final class IssuerBatches {
   private static final long QUEUED_BYTES_MAX = 8 << 20;
 
   private final ReplicatedLog log;
-  private final LongSupplier nanos;
+  private final Ticker ticker;
   private final TenantQueue<Queued> queue = new TenantQueue<>();
   private int inFlight;
 
@@ -57,9 +58,9 @@ final class IssuerBatches {
     }
   }
 
-  IssuerBatches(ReplicatedLog log, LongSupplier nanos) {
+  IssuerBatches(ReplicatedLog log, Ticker ticker) {
     this.log = log;
-    this.nanos = nanos;
+    this.ticker = ticker;
   }
 
   /**
@@ -74,7 +75,7 @@ final class IssuerBatches {
             envelopes,
             bytes,
             timeoutMillis,
-            nanos.getAsLong(),
+            ticker.nanos(),
             new CompletableFuture<>());
     synchronized (this) {
       // There is as much room again for the requests that didn't fill the queue.
@@ -127,7 +128,7 @@ final class IssuerBatches {
         break;
       }
       queue.finish(queue.remove());
-      if (TimeUnit.NANOSECONDS.toMillis(nanos.getAsLong() - next.sinceNanos())
+      if (TimeUnit.NANOSECONDS.toMillis(ticker.nanos() - next.sinceNanos())
           > next.timeoutMillis() / 2) {
         late.add(next);
       } else {

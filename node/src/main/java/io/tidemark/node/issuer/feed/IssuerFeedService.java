@@ -1,5 +1,6 @@
 package io.tidemark.node.issuer.feed;
 
+import io.tidemark.clock.Ticker;
 import io.tidemark.core.access.TokenIssuerName;
 import io.tidemark.core.access.TokenIssuerRecord;
 import io.tidemark.core.command.Envelope;
@@ -67,10 +68,10 @@ public final class IssuerFeedService implements IssuerFeed {
    * @param feed must be the member's listener
    */
   public static Factory factory(
-      NodeConfig config, ChangeFeed feed, SelfReport self, LongSupplier nanos) {
+      NodeConfig config, ChangeFeed feed, SelfReport self, Ticker ticker) {
     return (log, state, beginsClosed) ->
         new IssuerFeedService(
-            config, log, state, feed, beginsClosed, () -> self.notReadyReason().isEmpty(), nanos);
+            config, log, state, feed, beginsClosed, () -> self.notReadyReason().isEmpty(), ticker);
   }
 
   /**
@@ -84,15 +85,15 @@ public final class IssuerFeedService implements IssuerFeed {
       ChangeFeed feed,
       boolean beginsClosed,
       BooleanSupplier serving,
-      LongSupplier nanos) {
+      Ticker ticker) {
     this.log = log;
     this.state = state;
     this.feed = feed;
-    this.batches = new IssuerBatches(log, nanos);
+    this.batches = new IssuerBatches(log, ticker);
     this.updates = new IssuerUpdates(beginsClosed, config.limits().get(Limit.HOLD_MILLIS_MAX));
-    this.acknowledgements = new Acknowledgements(nanos);
-    this.traffic = new IssuerTraffic(nanos);
-    this.http = new HttpPort(config.httpAddress(), config.ports().tls(), nanos);
+    this.acknowledgements = new Acknowledgements(ticker);
+    this.traffic = new IssuerTraffic(ticker);
+    this.http = new HttpPort(config.httpAddress(), config.ports().tls(), ticker);
     this.serving = serving;
   }
 

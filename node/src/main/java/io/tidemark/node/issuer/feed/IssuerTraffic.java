@@ -1,5 +1,6 @@
 package io.tidemark.node.issuer.feed;
 
+import io.tidemark.clock.Ticker;
 import io.tidemark.core.value.NodeName;
 import io.tidemark.node.cluster.peer.NodeTraffic;
 import io.tidemark.node.cluster.peer.TrafficCounts;
@@ -19,13 +20,13 @@ final class IssuerTraffic {
   /** Leaves room for a later release to have more buckets. */
   private static final int BUCKETS_MAX = 64;
 
-  private final LongSupplier nanos;
+  private final Ticker ticker;
   private final Map<Long, Report> byIncarnation = new ConcurrentHashMap<>();
 
   private record Report(NodeTraffic traffic, long atNanos) {}
 
-  IssuerTraffic(LongSupplier nanos) {
-    this.nanos = nanos;
+  IssuerTraffic(Ticker ticker) {
+    this.ticker = ticker;
   }
 
   /** Keeps a report, unless it is malformed. Decoding it has not ruled out nulls. */
@@ -35,7 +36,7 @@ final class IssuerTraffic {
       return;
     }
     NodeTraffic traffic = new NodeTraffic(name.value(), NodeTraffic.ISSUER, incarnation, counts);
-    if (byIncarnation.put(incarnation, new Report(traffic, nanos.getAsLong())) == null) {
+    if (byIncarnation.put(incarnation, new Report(traffic, ticker.nanos())) == null) {
       removeSilent();
     }
   }
@@ -46,7 +47,7 @@ final class IssuerTraffic {
   }
 
   private void removeSilent() {
-    long now = nanos.getAsLong();
+    long now = ticker.nanos();
     byIncarnation.values().removeIf(report -> now - report.atNanos() >= SILENCE_NANOS_MAX);
   }
 }

@@ -1,5 +1,6 @@
 package io.tidemark.node.operate.meter;
 
+import io.tidemark.clock.Ticker;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.tidemark.node.operate.StateReport.Cause;
@@ -28,8 +29,8 @@ public final class NamespaceMeters {
    * @param scan blocks; returns nothing if the node is too busy or stopping
    */
   public NamespaceMeters(
-      MeterRegistry registry, Supplier<Optional<List<Risk>>> scan, LongSupplier nanos) {
-    this.scans = new PacedScan("the namespaces", () -> scan.get().ifPresent(this::show), nanos);
+      MeterRegistry registry, Supplier<Optional<List<Risk>>> scan, Ticker ticker) {
+    this.scans = new PacedScan("the namespaces", () -> scan.get().ifPresent(this::show), ticker);
     for (Cause cause : Cause.values()) {
       if (cause.blocks()) {
         Gauge.builder("tidemark.namespaces.blocked", () -> counts.getOrDefault(cause, 0L))

@@ -1,5 +1,6 @@
 package io.tidemark.node.operate.meter;
 
+import io.tidemark.clock.Ticker;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
@@ -17,33 +18,33 @@ final class PacedScan {
 
   private final String subject;
   private final Runnable scan;
-  private final LongSupplier nanos;
+  private final Ticker ticker;
   private volatile boolean scanning;
   private volatile long nextScanNanos;
 
-  PacedScan(String subject, Runnable scan, LongSupplier nanos) {
+  PacedScan(String subject, Runnable scan, Ticker ticker) {
     this.subject = subject;
     this.scan = scan;
-    this.nanos = nanos;
-    this.nextScanNanos = nanos.getAsLong();
+    this.ticker = ticker;
+    this.nextScanNanos = ticker.nanos();
   }
 
   /** Starts a scan on the executor if one is due. Call it from one thread. */
   void poll(Executor executor) {
-    if (!scanning && nanos.getAsLong() - nextScanNanos >= 0) {
+    if (!scanning && ticker.nanos() - nextScanNanos >= 0) {
       scanning = true;
       executor.execute(this::refresh);
     }
   }
 
   private void refresh() {
-    long begun = nanos.getAsLong();
+    long begun = ticker.nanos();
     try {
       scan.run();
     } catch (RuntimeException e) {
       LOG.warn("could not read {}; their metrics stay as they were", subject, e);
     } finally {
-      long ended = nanos.getAsLong();
+      long ended = ticker.nanos();
       nextScanNanos = ended + Math.min((ended - begun) * PAUSE_PER_SCAN_TIME, PAUSE_NANOS_MAX);
       scanning = false;
     }

@@ -1,5 +1,6 @@
 package io.tidemark.node.operate.meter;
 
+import io.tidemark.clock.Ticker;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.MultiGauge;
 import io.micrometer.core.instrument.Tags;
@@ -43,7 +44,7 @@ public final class TenantMeters {
       MeterRegistry registry,
       Supplier<Optional<TenantReport>> scan,
       InstantSource wall,
-      LongSupplier nanos) {
+      Ticker ticker) {
     this.used =
         new Series<>(
             gauge(registry, "tenant.quota.used", "How much of a quota a tenant has used"),
@@ -55,7 +56,7 @@ public final class TenantMeters {
             key -> (key.end().toEpochMilli() - wall.millis()) / 1e3);
     this.scans =
         new PacedScan(
-            "the tenants' quotas and keys", () -> scan.get().ifPresent(this::show), nanos);
+            "the tenants' quotas and keys", () -> scan.get().ifPresent(this::show), ticker);
   }
 
   private static MultiGauge gauge(MeterRegistry registry, String name, String description) {

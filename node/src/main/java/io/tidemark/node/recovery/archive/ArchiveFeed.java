@@ -1,5 +1,6 @@
 package io.tidemark.node.recovery.archive;
 
+import io.tidemark.clock.Ticker;
 import io.tidemark.archive.ArchivedEntry;
 import io.tidemark.archive.BaseRef;
 import io.tidemark.core.archive.ArchiveOutcome;
@@ -32,7 +33,7 @@ public final class ArchiveFeed {
   private static final long BACKLOG_BYTES_MAX = 64 << 20;
 
   private final boolean buffering;
-  private final LongSupplier nanos;
+  private final Ticker ticker;
   private final ReplyGate gate;
   private final RollbackGuard guard;
   private final Backlog backlog =
@@ -56,9 +57,9 @@ public final class ArchiveFeed {
    * @param buffering whether this node has an archive location. It gates its replies either way
    * @param completions delivers the replies that were held
    */
-  public ArchiveFeed(boolean buffering, LongSupplier nanos, Executor completions) {
+  public ArchiveFeed(boolean buffering, Ticker ticker, Executor completions) {
     this.buffering = buffering;
-    this.nanos = nanos;
+    this.ticker = ticker;
     this.gate = new ReplyGate(this::elapsedMillis, completions);
     this.guard = new RollbackGuard(buffering, gate, this::elapsedMillis);
   }
@@ -186,6 +187,6 @@ public final class ArchiveFeed {
   }
 
   long elapsedMillis() {
-    return TimeUnit.NANOSECONDS.toMillis(nanos.getAsLong());
+    return TimeUnit.NANOSECONDS.toMillis(ticker.nanos());
   }
 }

@@ -1,5 +1,6 @@
 package io.tidemark.node.recovery.backup;
 
+import io.tidemark.clock.Ticker;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InterruptedIOException;
@@ -31,7 +32,7 @@ final class BackupPipe extends InputStream {
   static final Duration PAUSE_MAX = Duration.ofSeconds(90);
 
   private final Duration stallMax;
-  private final LongSupplier nanos;
+  private final Ticker ticker;
 
   /** A ring, whose content is {@link #filled} bytes from {@link #start} on. */
   private final byte[] buffer = new byte[BUFFER_BYTES];
@@ -54,12 +55,12 @@ final class BackupPipe extends InputStream {
   }
 
   /**
-   * @param nanos times the release of held bytes
+   * @param ticker times the release of held bytes
    */
-  BackupPipe(Duration stallMax, LongSupplier nanos) {
+  BackupPipe(Duration stallMax, Ticker ticker) {
     this.stallMax = stallMax;
-    this.nanos = nanos;
-    this.lastReadNanos = nanos.getAsLong() - PAUSE_MAX.toNanos();
+    this.ticker = ticker;
+    this.lastReadNanos = ticker.nanos() - PAUSE_MAX.toNanos();
   }
 
   /** Returns the writing end. */
@@ -87,7 +88,7 @@ final class BackupPipe extends InputStream {
   private synchronized void releaseIfDue() throws IOException {
     requireNoFailure();
     if (filled > 0
-        && nanos.getAsLong() - lastReadNanos
+        && ticker.nanos() - lastReadNanos
             >= Math.min(HORIZON.toNanos() / filled, PAUSE_MAX.toNanos())) {
       released = true;
       notifyAll();
@@ -152,7 +153,7 @@ final class BackupPipe extends InputStream {
     filled -= count;
     if (count > 0) {
       released = false;
-      lastReadNanos = nanos.getAsLong();
+      lastReadNanos = ticker.nanos();
     }
     notifyAll();
     return count;

@@ -1,5 +1,6 @@
 package io.tidemark.node.register.compensation;
 
+import io.tidemark.clock.Ticker;
 import io.tidemark.core.compensation.CallAddress;
 import io.tidemark.core.compensation.CompensationCommand;
 import io.tidemark.core.compensation.CompensationKey;
@@ -83,7 +84,7 @@ public final class CompensationCalls {
   private final Executor threads;
   private final InstantSource wall;
   private final LongSupplier clusterMillis;
-  private final LongSupplier nanos;
+  private final Ticker ticker;
 
   /** The hosts of the calls in progress, by compensation. */
   private final Map<CompensationKey, String> underway = new HashMap<>();
@@ -99,7 +100,7 @@ public final class CompensationCalls {
    * @param leads whether this node is the leader, as far as it knows
    * @param threads runs each call on its own thread
    * @param clusterMillis the majority's time, which decides when calls are due
-   * @param nanos monotonic clock
+   * @param ticker monotonic clock
    */
   CompensationCalls(
       StateReader state,
@@ -109,7 +110,7 @@ public final class CompensationCalls {
       Executor threads,
       InstantSource wall,
       LongSupplier clusterMillis,
-      LongSupplier nanos) {
+      Ticker ticker) {
     this.state = state;
     this.commands = commands;
     this.leads = leads;
@@ -117,7 +118,7 @@ public final class CompensationCalls {
     this.threads = threads;
     this.wall = wall;
     this.clusterMillis = clusterMillis;
-    this.nanos = nanos;
+    this.ticker = ticker;
   }
 
   /** Starts the calls that are due. Call it periodically; it never blocks. */
@@ -148,7 +149,7 @@ public final class CompensationCalls {
    */
   synchronized void awaitIdle(long deadlineNanos) throws InterruptedException {
     while (!underway.isEmpty()) {
-      long leftMillis = TimeUnit.NANOSECONDS.toMillis(deadlineNanos - nanos.getAsLong());
+      long leftMillis = TimeUnit.NANOSECONDS.toMillis(deadlineNanos - ticker.nanos());
       if (leftMillis <= 0) {
         return;
       }
@@ -221,7 +222,7 @@ public final class CompensationCalls {
   }
 
   private void call(CompensationKey key, int attempt) {
-    long begun = nanos.getAsLong();
+    long begun = ticker.nanos();
     var begin = new CompensationCommand.BeginCall(key.saga(), key.step(), attempt);
     CompensationRecord known;
     try {
@@ -236,7 +237,7 @@ public final class CompensationCalls {
     }
     if (known.state() == CompensationState.DEAD) {
       warnOfDead(key, known);
-    } else if (nanos.getAsLong() - begun < LATE_NANOS) {
+    } else if (ticker.nanos() - begun < LATE_NANOS) {
       report(key, attempt, known);
     }
   }

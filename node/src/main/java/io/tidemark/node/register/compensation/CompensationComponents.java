@@ -1,5 +1,6 @@
 package io.tidemark.node.register.compensation;
 
+import io.tidemark.clock.Ticker;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.tidemark.core.compensation.CompensationRecord;
@@ -26,7 +27,7 @@ public final class CompensationComponents {
   /**
    * Creates the components. No calls are made before {@link #start}.
    *
-   * @param nanos monotonic clock
+   * @param ticker monotonic clock
    */
   public CompensationComponents(
       NodeName self,
@@ -37,14 +38,14 @@ public final class CompensationComponents {
       OutboundTrust trust,
       InstantSource wall,
       LongSupplier clusterMillis,
-      LongSupplier nanos) {
+      Ticker ticker) {
     this.state = state;
     HttpPost post =
         new HttpPost(
             new AddressGuard(InetAddress::getAllByName),
             () -> trust.context().getSocketFactory(),
             scheduler,
-            nanos);
+            ticker);
     this.calls =
         new CompensationCalls(
             state,
@@ -55,7 +56,7 @@ public final class CompensationComponents {
             call -> Thread.ofPlatform().daemon().name("tidemark-compensation").start(call),
             wall,
             clusterMillis,
-            nanos);
+            ticker);
   }
 
   /** Starts making calls whenever this node is the leader. */

@@ -1,5 +1,6 @@
 package io.tidemark.node.register.compensation;
 
+import io.tidemark.clock.Ticker;
 import io.tidemark.core.compensation.CallAddress;
 import io.tidemark.node.support.outbound.RequestFailure;
 import java.io.IOException;
@@ -54,24 +55,24 @@ final class HttpPost {
   private final AddressGuard guard;
   private final Supplier<SSLSocketFactory> tls;
   private final ScheduledExecutorService scheduler;
-  private final LongSupplier nanos;
+  private final Ticker ticker;
 
   /**
    * Creates the client.
    *
    * @param tls supplies the trust configuration lazily, because many nodes never need it
    * @param scheduler aborts calls that time out
-   * @param nanos monotonic clock
+   * @param ticker monotonic clock
    */
   HttpPost(
       AddressGuard guard,
       Supplier<SSLSocketFactory> tls,
       ScheduledExecutorService scheduler,
-      LongSupplier nanos) {
+      Ticker ticker) {
     this.guard = guard;
     this.tls = tls;
     this.scheduler = scheduler;
-    this.nanos = nanos;
+    this.ticker = ticker;
   }
 
   /**
@@ -81,7 +82,7 @@ final class HttpPost {
    * @throws IOException if there was no response; the message says why
    */
   Response send(CallAddress to, Map<String, String> headers, String body) throws IOException {
-    long deadline = nanos.getAsLong() + TIME_MAX.toNanos();
+    long deadline = ticker.nanos() + TIME_MAX.toNanos();
     try (Socket socket = connected(to, deadline)) {
       ScheduledFuture<?> end =
           scheduler.schedule(() -> close(socket), millisUntil(deadline), TimeUnit.MILLISECONDS);
@@ -118,7 +119,7 @@ final class HttpPost {
 
   /** Returns the remaining time, at least 1, or throws if the deadline has passed. */
   private long millisUntil(long deadline) throws IOException {
-    long millis = TimeUnit.NANOSECONDS.toMillis(deadline - nanos.getAsLong());
+    long millis = TimeUnit.NANOSECONDS.toMillis(deadline - ticker.nanos());
     if (millis <= 0) {
       throw new IOException(LATE);
     }

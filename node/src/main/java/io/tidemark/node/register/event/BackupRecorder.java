@@ -1,5 +1,6 @@
 package io.tidemark.node.register.event;
 
+import io.tidemark.clock.Ticker;
 import io.tidemark.core.command.Outcome;
 import io.tidemark.core.event.EventCommand;
 import io.tidemark.node.log.ClientCommands;
@@ -23,7 +24,7 @@ public final class BackupRecorder implements BackupService.Listener {
   private static final long PAUSE_NANOS = TimeUnit.MINUTES.toNanos(1);
 
   private final ClientCommands commands;
-  private final LongSupplier nanos;
+  private final Ticker ticker;
   private final Map<Download, Long> recordedNanos = new HashMap<>();
 
   private record Download(String principal, boolean decrypted) {}
@@ -31,11 +32,11 @@ public final class BackupRecorder implements BackupService.Listener {
   /**
    * Creates the recorder.
    *
-   * @param nanos monotonic clock
+   * @param ticker monotonic clock
    */
-  public BackupRecorder(ClientCommands commands, LongSupplier nanos) {
+  public BackupRecorder(ClientCommands commands, Ticker ticker) {
     this.commands = commands;
-    this.nanos = nanos;
+    this.ticker = ticker;
   }
 
   /** Records a backup. A failure is only logged, so that it never prevents the backup. */
@@ -54,7 +55,7 @@ public final class BackupRecorder implements BackupService.Listener {
   }
 
   private synchronized boolean isDue(Download download) {
-    long now = nanos.getAsLong();
+    long now = ticker.nanos();
     recordedNanos.values().removeIf(recorded -> now - recorded >= PAUSE_NANOS);
     return recordedNanos.putIfAbsent(download, now) == null;
   }

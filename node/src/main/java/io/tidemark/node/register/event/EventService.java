@@ -1,5 +1,6 @@
 package io.tidemark.node.register.event;
 
+import io.tidemark.clock.Ticker;
 import io.tidemark.access.Permission;
 import io.tidemark.core.event.EventChain;
 import io.tidemark.core.event.EventCommand;
@@ -44,20 +45,20 @@ public final class EventService {
   private final ClientCommands commands;
   private final ClusterState state;
   private final CheckpointSigning signing;
-  private final LongSupplier nanos;
+  private final Ticker ticker;
   private final PollPause pause = new PollPause(Duration.ofMillis(50));
 
   /**
    * Creates the service.
    *
-   * @param nanos monotonic clock
+   * @param ticker monotonic clock
    */
   public EventService(
-      ClientCommands commands, ClusterState state, CheckpointSigning signing, LongSupplier nanos) {
+      ClientCommands commands, ClusterState state, CheckpointSigning signing, Ticker ticker) {
     this.commands = commands;
     this.state = state;
     this.signing = signing;
-    this.nanos = nanos;
+    this.ticker = ticker;
   }
 
   /** Signs checkpoints with a publicly verifiable key. */
@@ -93,7 +94,7 @@ public final class EventService {
       // This node may just be behind the one that served the event.
       position = state.during(context).ungated().read(view -> position(view, after));
     }
-    long end = nanos.getAsLong() + Math.min(wait.toNanos(), WAIT_MAX.toNanos());
+    long end = ticker.nanos() + Math.min(wait.toNanos(), WAIT_MAX.toNanos());
     long next = position.next();
     // Readers without a filter take an empty page for the end.
     long budget = filter.equals(EventFilter.ALL) ? Long.MAX_VALUE : SCANNED_MAX;
@@ -113,13 +114,13 @@ public final class EventService {
       if (!scan.events().isEmpty()
           || budget == 0
           || position.missing().isPresent()
-          || nanos.getAsLong() - end >= 0
+          || ticker.nanos() - end >= 0
           || context.running().isUnwanted()
           || Thread.currentThread().isInterrupted()) {
         return page(position.missing(), scan);
       }
       context.running().endTurns(); // Further scans read only new events, and PollPause paces them.
-      pause.park(context.tenant(), end - nanos.getAsLong());
+      pause.park(context.tenant(), end - ticker.nanos());
     }
   }
 

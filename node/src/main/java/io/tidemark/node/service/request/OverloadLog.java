@@ -1,5 +1,6 @@
 package io.tidemark.node.service.request;
 
+import io.tidemark.clock.Ticker;
 import java.time.Duration;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
@@ -11,20 +12,20 @@ final class OverloadLog {
   /** A few clients leave at any load. */
   static final int ABANDONED_MIN = 20;
 
-  private final LongSupplier nanos;
+  private final Ticker ticker;
   private final Consumer<String> warn;
   private long periodStartNanos;
   private int abandoned;
   private boolean warned;
 
-  OverloadLog(LongSupplier nanos, Consumer<String> warn) {
-    this.nanos = nanos;
+  OverloadLog(Ticker ticker, Consumer<String> warn) {
+    this.ticker = ticker;
     this.warn = warn;
-    this.periodStartNanos = nanos.getAsLong();
+    this.periodStartNanos = ticker.nanos();
   }
 
   synchronized void shed(Caller caller, Problem why) {
-    long now = nanos.getAsLong();
+    long now = ticker.nanos();
     if (now - periodStartNanos >= PERIOD.toNanos()) {
       periodStartNanos = now;
       abandoned = 0;

@@ -2,7 +2,7 @@ package io.tidemark.node.service.request;
 
 import io.tidemark.node.service.request.Requester.Work;
 import io.tidemark.node.service.request.Turns.Turn;
-import io.tidemark.node.support.Ticker;
+import io.tidemark.clock.Ticker;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;

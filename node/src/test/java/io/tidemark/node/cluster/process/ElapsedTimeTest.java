@@ -17,9 +17,9 @@ final class ElapsedTimeTest {
 
   @Test
   void neverGoesBack() {
-    long last = time.getAsLong();
+    long last = time.nanos();
     for (int i = 0; i < 100_000; i++) {
-      long now = time.getAsLong();
+      long now = time.nanos();
       assertTrue(now >= last, now + " after " + last);
       last = now;
     }
@@ -28,9 +28,9 @@ final class ElapsedTimeTest {
   @Test
   void advancesNoFasterThanNanoTime() {
     long before = System.nanoTime();
-    long from = time.getAsLong();
+    long from = time.nanos();
     Thread.onSpinWait();
-    long to = time.getAsLong();
+    long to = time.nanos();
     long after = System.nanoTime();
 
     assertTrue(to - from <= after - before, (to - from) + " within " + (after - before));
@@ -39,9 +39,9 @@ final class ElapsedTimeTest {
   @Test
   @EnabledOnOs(OS.LINUX)
   void countsFromBootIncludingSuspend() throws IOException {
-    long before = time.getAsLong();
+    long before = time.nanos();
     long uptime = uptimeNanos();
-    long after = time.getAsLong();
+    long after = time.nanos();
 
     long resolution = 10_000_000; // The kernel reports hundredths of a second, rounded down.
     assertTrue(before - resolution <= uptime, uptime + " is before " + before);

@@ -271,12 +271,12 @@ final class RangeDemandTest {
   void batchesBeforeAnOverflowOfTheMonotonicClockAreRemembered() {
     RangeGenerator generator = generator(SequenceRule.DEFAULT);
     node.ticker.advanceMillis(9_000);
-    assertTrue(node.ticker.getAsLong() > 0);
+    assertTrue(node.ticker.nanos() > 0);
     for (int batch = 0; batch < 4; batch++) {
       ids(node.issue(generator, 5_000));
     }
     node.ticker.advanceMillis(2_000);
-    assertTrue(node.ticker.getAsLong() < 0);
+    assertTrue(node.ticker.nanos() < 0);
     ids(node.issue(generator, 5_000));
     assertTrue(generator.remaining() >= 25_000, "held " + generator.remaining());
   }

@@ -1,6 +1,6 @@
 package io.tidemark.node.issue.simulation;
 
-import io.tidemark.node.support.Ticker;
+import io.tidemark.clock.Ticker;
 import java.util.ArrayList;
 import java.util.Date;
 import java.util.List;

@@ -18,10 +18,10 @@ final class ConfirmationTest {
     Confirmation confirmation = new Confirmation(_ -> null, ticker, 60_000);
     assertNull(confirmation.await(0));
     ticker.advanceMillis(53_999);
-    assertFalse(confirmation.endsSoon(ticker.getAsLong()));
+    assertFalse(confirmation.endsSoon(ticker.nanos()));
     ticker.advanceMillis(1);
-    assertTrue(confirmation.endsSoon(ticker.getAsLong()));
-    assertTrue(confirmation.isLive(ticker.getAsLong()));
+    assertTrue(confirmation.endsSoon(ticker.nanos()));
+    assertTrue(confirmation.isLive(ticker.nanos()));
   }
 
   @Test

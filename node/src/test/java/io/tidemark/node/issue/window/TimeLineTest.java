@@ -355,11 +355,11 @@ final class TimeLineTest {
   @Test
   void adjoiningWindowsBecomeOne() {
     id(node.issue(generator, 1));
-    WindowHolding first = line.held(node.clock.millis(), cluster.ticker.getAsLong());
+    WindowHolding first = line.held(node.clock.millis(), cluster.ticker.nanos());
     assertNotNull(first);
     cluster.passMillis(11_000);
     id(node.issue(generator, 1));
-    WindowHolding merged = line.held(node.clock.millis(), cluster.ticker.getAsLong());
+    WindowHolding merged = line.held(node.clock.millis(), cluster.ticker.nanos());
     assertNotNull(merged);
     assertEquals(first.window().startMillis(), merged.window().startMillis());
     assertTrue(merged.window().endMillis() > first.window().endMillis());

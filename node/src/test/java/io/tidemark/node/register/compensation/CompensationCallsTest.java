@@ -289,10 +289,10 @@ final class CompensationCallsTest {
     calls.close();
     undo("b", "payment");
     calls.poll();
-    calls.awaitIdle(node.ticker.getAsLong());
+    calls.awaitIdle(node.ticker.nanos());
     assertEquals(1, calls.underway().size(), "the time is over, and the other call never began");
     slowResponse.countDown();
-    calls.awaitIdle(node.ticker.getAsLong() + TimeUnit.MINUTES.toNanos(1));
+    calls.awaitIdle(node.ticker.nanos() + TimeUnit.MINUTES.toNanos(1));
     assertEquals(1, list(Phase.DONE).compensations().size());
     assertEquals(List.of(), stepsCalled());
   }

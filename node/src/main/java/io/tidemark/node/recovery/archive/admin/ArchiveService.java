@@ -1,5 +1,6 @@
 package io.tidemark.node.recovery.archive.admin;
 
+import io.tidemark.clock.Ticker;
 import io.tidemark.core.archive.ArchiveCommand;
 import io.tidemark.core.archive.ArchiveMode;
 import io.tidemark.core.archive.ArchiveOutcome.ArchiveSet;
@@ -35,17 +36,17 @@ public final class ArchiveService {
   private final ClientCommands commands;
   private final ClusterState state;
   private final ArchiveControl control;
-  private final LongSupplier nanos;
+  private final Ticker ticker;
 
   /**
    * @param state must be ungated, because this service ends an outage
    */
   public ArchiveService(
-      ClientCommands commands, ClusterState state, ArchiveControl control, LongSupplier nanos) {
+      ClientCommands commands, ClusterState state, ArchiveControl control, Ticker ticker) {
     this.commands = commands;
     this.state = state;
     this.control = control;
-    this.nanos = nanos;
+    this.ticker = ticker;
   }
 
   /**
@@ -189,9 +190,9 @@ public final class ArchiveService {
 
   /** Returns whether the writer has met the condition in time. */
   private boolean awaitWriter(Predicate<ArchiveStatus> condition) {
-    long deadline = nanos.getAsLong() + WAIT_NANOS_MAX;
+    long deadline = ticker.nanos() + WAIT_NANOS_MAX;
     while (writer().filter(condition).isEmpty()) {
-      if (nanos.getAsLong() - deadline >= 0 || Thread.currentThread().isInterrupted()) {
+      if (ticker.nanos() - deadline >= 0 || Thread.currentThread().isInterrupted()) {
         return false;
       }
       LockSupport.parkNanos(POLL_NANOS);

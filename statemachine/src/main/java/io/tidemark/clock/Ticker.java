@@ -1,25 +1,18 @@
-package io.tidemark.node.support;
+package io.tidemark.clock;
 
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.LockSupport;
-import java.util.function.LongSupplier;
 
 /**
  * A monotonic clock, and the timed waits that go with it. Readings may overflow, so compare them
  * only by their difference. The waits take real time, unless a simulation overrides them.
  */
 @FunctionalInterface
-public interface Ticker extends LongSupplier {
+public interface Ticker {
 
   /** Returns nanoseconds since an arbitrary origin. */
   long nanos();
-
-  /** Returns {@link #nanos}, for code that takes its clock as a {@link LongSupplier}. */
-  @Override
-  default long getAsLong() {
-    return nanos();
-  }
 
   /** Blocks the calling thread for a while. It may return early. */
   default void park(long nanos) {
