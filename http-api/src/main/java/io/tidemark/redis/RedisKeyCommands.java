@@ -27,8 +27,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs commands about one key: a single command, or those of a {@link Transaction}. Shared by all
- * connections.
+ * Runs commands about one key: a single command, or those of a {@link QueuedCommands}. Shared by
+ * all connections.
  *
  * <p>There are up to three steps, and a step that fails prevents the later ones:
  *
@@ -69,7 +69,7 @@ final class RedisKeyCommands {
   }
 
   /**
-   * Runs commands that a {@link Transaction} has accepted.
+   * Runs commands that a {@link QueuedCommands} has accepted.
    *
    * @param verb the name under which they are logged
    * @return records the outcome; call it once, on the connection's event loop

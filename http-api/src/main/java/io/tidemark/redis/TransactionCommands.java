@@ -1,8 +1,8 @@
 package io.tidemark.redis;
 
+import io.tidemark.redis.QueuedCommands.OnConnection;
+import io.tidemark.redis.QueuedCommands.OnKey;
 import io.tidemark.redis.RedisKeyCommands.Responses;
-import io.tidemark.redis.Transaction.OnConnection;
-import io.tidemark.redis.Transaction.OnKey;
 import java.util.Objects;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
@@ -16,7 +16,7 @@ final class TransactionCommands {
   private final Session session;
   private final RedisKeyCommands keyCommands;
   private final ConnectionCommands connectionCommands;
-  private @Nullable Transaction open;
+  private @Nullable QueuedCommands open;
 
   /**
    * {@code WATCH} succeeds and the transaction after it is refused. If {@code WATCH} itself failed,
@@ -57,7 +57,7 @@ final class TransactionCommands {
    */
   @Nullable CompletionStage<Consumer<RespWriter>> handle(
       Verb verb, RedisCommand command, int length, RespWriter out) throws RefusedCommandException {
-    Transaction transaction = open;
+    QueuedCommands transaction = open;
     if (transaction == null) {
       outside(verb, out);
       return null;
@@ -87,7 +87,7 @@ final class TransactionCommands {
    * @param verb null if the command is unknown
    */
   void refuse(@Nullable Verb verb, String error, RespWriter out) {
-    Transaction transaction = open;
+    QueuedCommands transaction = open;
     if (transaction != null && verb == Verb.EXEC) {
       discard();
       out.error("EXECABORT Transaction discarded because of: " + error);
@@ -110,7 +110,7 @@ final class TransactionCommands {
 
   private void outside(Verb verb, RespWriter out) {
     switch (verb) {
-      case MULTI -> open = new Transaction(watching);
+      case MULTI -> open = new QueuedCommands(watching);
       case WATCH -> watching = true;
       case UNWATCH -> watching = false;
       default -> {
@@ -122,7 +122,7 @@ final class TransactionCommands {
   }
 
   private @Nullable CompletionStage<Consumer<RespWriter>> execute(
-      Transaction transaction, RespWriter out) {
+      QueuedCommands transaction, RespWriter out) {
     String error = transaction.firstError();
     if (error != null) {
       // Some clients show only this error, so it repeats the cause.
@@ -138,9 +138,9 @@ final class TransactionCommands {
         .thenApply(responses -> late -> write(transaction, responses.get(), late));
   }
 
-  private void write(Transaction transaction, @Nullable Responses responses, RespWriter out) {
+  private void write(QueuedCommands transaction, @Nullable Responses responses, RespWriter out) {
     out.array(transaction.queued().size());
-    for (Transaction.Queued queued : transaction.queued()) {
+    for (QueuedCommands.Queued queued : transaction.queued()) {
       switch (queued) {
         case OnKey(RedisKeyRequest request) ->
             Objects.requireNonNull(responses).write(request, out);

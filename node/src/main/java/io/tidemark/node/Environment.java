@@ -1,9 +1,9 @@
 package io.tidemark.node;
 
 import io.micrometer.core.instrument.MeterRegistry;
+import io.tidemark.clock.Ticker;
 import io.tidemark.core.fault.FaultHandler;
 import io.tidemark.node.service.request.LoadControl;
-import io.tidemark.clock.Ticker;
 import java.time.InstantSource;
 
 /**

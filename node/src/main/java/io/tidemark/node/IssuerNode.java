@@ -1,6 +1,7 @@
 package io.tidemark.node;
 
 import io.micrometer.core.instrument.MeterRegistry;
+import io.tidemark.clock.Ticker;
 import io.tidemark.core.fault.Fault;
 import io.tidemark.core.fault.FaultHandler;
 import io.tidemark.core.issuer.IssuerCommand;
@@ -22,10 +23,10 @@ import io.tidemark.node.issue.IdGenerators;
 import io.tidemark.node.issue.support.SequencePrinting;
 import io.tidemark.node.issuer.CachedState;
 import io.tidemark.node.issuer.IssuerLease;
+import io.tidemark.node.issuer.KnownVoters;
 import io.tidemark.node.issuer.LocalIssuing;
 import io.tidemark.node.issuer.RemoteLog;
 import io.tidemark.node.issuer.VoterWatch;
-import io.tidemark.node.issuer.Voters;
 import io.tidemark.node.log.BatchTimer;
 import io.tidemark.node.log.ClientCommands;
 import io.tidemark.node.log.Proposer;
@@ -48,7 +49,6 @@ import io.tidemark.node.service.request.LoadControl;
 import io.tidemark.node.service.request.Problem;
 import io.tidemark.node.service.request.ProblemException;
 import io.tidemark.node.service.request.Result;
-import io.tidemark.clock.Ticker;
 import io.tidemark.node.support.schedule.Recurring;
 import java.security.SecureRandom;
 import java.time.InstantSource;
@@ -81,7 +81,7 @@ public final class IssuerNode implements NodeServices {
   private final Environment environment;
   private final String processNonce = UUID.randomUUID().toString();
   private final CachedState state = new CachedState();
-  private final Voters voters;
+  private final KnownVoters voters;
   private final RemoteLog log;
   private final Proposer proposer;
   private final IssuerLease lease;
@@ -117,12 +117,13 @@ public final class IssuerNode implements NodeServices {
     this.config = config;
     NodeMeters.ofIssuer(registry, config.zone());
     this.environment =
-        new Environment(registry, untilLeft, wall, ticker, new LoadControl(config.limits(), ticker));
+        new Environment(
+            registry, untilLeft, wall, ticker, new LoadControl(config.limits(), ticker));
     environment.load().bindTo(registry);
     PeerTransport transport = new PeerTransport(config.peerTls(), wall);
     transport.watchFiles(scheduler);
     CertificateMeters.register(registry, "peer", transport::certificateExpiry, wall);
-    this.voters = new Voters(config, transport, untilLeft, ticker);
+    this.voters = new KnownVoters(config, transport, untilLeft, ticker);
     this.log = new RemoteLog(voters, state, processNonce, untilLeft, ticker);
     this.proposer =
         new Proposer(

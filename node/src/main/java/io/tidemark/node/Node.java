@@ -1,6 +1,7 @@
 package io.tidemark.node;
 
 import io.micrometer.core.instrument.MeterRegistry;
+import io.tidemark.clock.Ticker;
 import io.tidemark.core.fault.Fault;
 import io.tidemark.core.fault.FaultHandler;
 import io.tidemark.core.state.ClusterRecord;
@@ -53,7 +54,6 @@ import io.tidemark.node.service.request.LoadControl;
 import io.tidemark.node.service.request.Problem;
 import io.tidemark.node.service.request.ProblemException;
 import io.tidemark.node.service.request.Result;
-import io.tidemark.clock.Ticker;
 import io.tidemark.replica.disk.DivergenceMarker;
 import io.tidemark.replica.disk.ReplicaDirectory;
 import io.tidemark.store.LmdbStore;

@@ -1,6 +1,7 @@
 package io.tidemark.node;
 
 import io.micrometer.core.instrument.MeterRegistry;
+import io.tidemark.clock.Ticker;
 import io.tidemark.core.access.RootKey;
 import io.tidemark.core.fault.FaultHandler;
 import io.tidemark.core.value.ClusterSecret;
@@ -74,7 +75,6 @@ import io.tidemark.node.service.IdIssuing.BlockingRunner;
 import io.tidemark.node.service.IssueRequest;
 import io.tidemark.node.service.IssuedIds;
 import io.tidemark.node.service.request.JobThread;
-import io.tidemark.clock.Ticker;
 import io.tidemark.node.support.outbound.OutboundTrust;
 import io.tidemark.node.tenant.TenantPurger;
 import io.tidemark.node.tenant.TenantService;

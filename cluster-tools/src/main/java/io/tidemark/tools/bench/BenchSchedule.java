@@ -2,7 +2,6 @@ package io.tidemark.tools.bench;
 
 import io.tidemark.clock.Ticker;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.LongSupplier;
 
 /** The send times of requests. Thread-safe. */
 final class BenchSchedule {

@@ -1,9 +1,8 @@
 package io.tidemark.tools.bench;
 
-import io.tidemark.clock.Ticker;
 import com.sun.management.OperatingSystemMXBean;
+import io.tidemark.clock.Ticker;
 import java.lang.management.ManagementFactory;
-import java.util.function.LongSupplier;
 
 /** Measures the CPU usage of this process. */
 final class CpuUsage {

@@ -75,18 +75,18 @@ final class CertificateFolder {
   }
 
   /** Creates the CA. */
-  Found init() throws RefusedException, IOException {
+  Found init() throws CertificateRefusedException, IOException {
     Path certificate = folder.resolve(AUTHORITY);
     Path key = folder.resolve(AUTHORITY_KEY);
     if (Files.exists(certificate)) {
-      throw new RefusedException(
-          RefusedException.CONFLICT,
+      throw new CertificateRefusedException(
+          CertificateRefusedException.CONFLICT,
           "%s already has a CA; to create a second one, choose another folder with --dir"
               .formatted(folder));
     }
     if (Files.exists(key)) {
-      throw new RefusedException(
-          RefusedException.CONFLICT,
+      throw new CertificateRefusedException(
+          CertificateRefusedException.CONFLICT,
           ("%s has no %s beside it; restore it, or remove the key if it is left over from an"
                   + " interrupted init")
               .formatted(key, AUTHORITY));
@@ -99,11 +99,11 @@ final class CertificateFolder {
   }
 
   /** Fails if the node already has a directory. */
-  void requireNew(NodeName node) throws RefusedException {
+  void requireNew(NodeName node) throws CertificateRefusedException {
     Path own = folder.resolve(node.value());
     if (Files.exists(own)) {
-      throw new RefusedException(
-          RefusedException.CONFLICT,
+      throw new CertificateRefusedException(
+          CertificateRefusedException.CONFLICT,
           ("%s exists already; 'tidemark certs renew %s' extends the certificate, and for a"
                   + " new key move the folder away first")
               .formatted(own, node));
@@ -111,7 +111,7 @@ final class CertificateFolder {
   }
 
   /** Creates a node's directory atomically. */
-  Found issue(NodeName node, Duration life) throws RefusedException, IOException {
+  Found issue(NodeName node, Duration life) throws CertificateRefusedException, IOException {
     requireNew(node);
     CertificateAuthority authority = authority();
     KeyPair pair = CertificateAuthority.newKey();
@@ -122,18 +122,18 @@ final class CertificateFolder {
   }
 
   /** Fails if the issuers already have a directory. */
-  void requireNewIssuer() throws RefusedException {
+  void requireNewIssuer() throws CertificateRefusedException {
     Path own = folder.resolve(ISSUER_FOLDER);
     if (Files.exists(own)) {
-      throw new RefusedException(
-          RefusedException.CONFLICT,
+      throw new CertificateRefusedException(
+          CertificateRefusedException.CONFLICT,
           "%s exists already; 'tidemark certs renew --issuer' extends the certificate, and for a new key move the folder away first"
               .formatted(own));
     }
   }
 
   /** Creates the issuers' directory atomically. */
-  Found issueIssuer(Duration life) throws RefusedException, IOException {
+  Found issueIssuer(Duration life) throws CertificateRefusedException, IOException {
     requireNewIssuer();
     CertificateAuthority authority = authority();
     KeyPair pair = CertificateAuthority.newKey();
@@ -168,19 +168,19 @@ final class CertificateFolder {
   }
 
   /** Renews the issuers' certificate. The key stays the same. */
-  Found renewIssuer(Duration life) throws RefusedException, IOException {
+  Found renewIssuer(Duration life) throws CertificateRefusedException, IOException {
     CertificateAuthority authority = authority();
     Path file = issuerFile();
     if (!hasIssuer()) {
-      throw new RefusedException(
-          RefusedException.FAILED,
+      throw new CertificateRefusedException(
+          CertificateRefusedException.FAILED,
           "there is no %s; make it with 'tidemark certs issue --issuer', or name the folder with --dir"
               .formatted(file));
     }
     X509Certificate old = read(file);
     if (!NodeUri.isIssuer(old)) {
-      throw new RefusedException(
-          RefusedException.FAILED, "%s is not an issuer certificate".formatted(file));
+      throw new CertificateRefusedException(
+          CertificateRefusedException.FAILED, "%s is not an issuer certificate".formatted(file));
     }
     X509Certificate certificate =
         signed(() -> authority.issueForIssuers(old.getPublicKey(), Instant.now(), life));
@@ -190,11 +190,11 @@ final class CertificateFolder {
 
   /** Creates the folder of an HTTPS certificate atomically. */
   Found issueHttps(NodeName name, HostNames hosts, Duration life)
-      throws RefusedException, IOException {
+      throws CertificateRefusedException, IOException {
     Path own = httpsFolder(name);
     if (Files.exists(own)) {
-      throw new RefusedException(
-          RefusedException.CONFLICT,
+      throw new CertificateRefusedException(
+          CertificateRefusedException.CONFLICT,
           "%s exists already; 'tidemark certs renew %s' extends the certificate, and for other hosts or a new key move the folder away first"
               .formatted(own, name));
     }
@@ -210,7 +210,7 @@ final class CertificateFolder {
   }
 
   /** Renews the certificates of a name: for peers, for HTTPS, or both. The keys stay the same. */
-  List<Found> renew(NodeName name, Duration life) throws RefusedException, IOException {
+  List<Found> renew(NodeName name, Duration life) throws CertificateRefusedException, IOException {
     boolean https = Files.exists(httpsFolder(name).resolve(HTTPS));
     List<Found> renewed = new ArrayList<>();
     if (!https || Files.exists(folder.resolve(name.value()).resolve(NODE))) {
@@ -222,7 +222,8 @@ final class CertificateFolder {
     return renewed;
   }
 
-  private Found renewHttps(NodeName name, Duration life) throws RefusedException, IOException {
+  private Found renewHttps(NodeName name, Duration life)
+      throws CertificateRefusedException, IOException {
     CertificateAuthority authority = authority();
     Path file = httpsFolder(name).resolve(HTTPS);
     X509Certificate old = read(file);
@@ -233,29 +234,32 @@ final class CertificateFolder {
     return new Found(file, certificate);
   }
 
-  private static HostNames hostsOf(Path file, X509Certificate certificate) throws RefusedException {
+  private static HostNames hostsOf(Path file, X509Certificate certificate)
+      throws CertificateRefusedException {
     try {
       return HostNames.in(certificate);
     } catch (IllegalArgumentException e) {
-      throw new RefusedException(
-          RefusedException.FAILED,
+      throw new CertificateRefusedException(
+          CertificateRefusedException.FAILED,
           "%s is not an HTTPS certificate: %s".formatted(file, e.getMessage()));
     }
   }
 
-  private Found renewPeer(NodeName node, Duration life) throws RefusedException, IOException {
+  private Found renewPeer(NodeName node, Duration life)
+      throws CertificateRefusedException, IOException {
     CertificateAuthority authority = authority();
     Path file = folder.resolve(node.value()).resolve(NODE);
     if (!Files.exists(file)) {
-      throw new RefusedException(
-          RefusedException.FAILED,
+      throw new CertificateRefusedException(
+          CertificateRefusedException.FAILED,
           "there is no %s; make it with 'tidemark certs issue %s', or name the folder with --dir"
               .formatted(file, node));
     }
     X509Certificate old = read(file);
     if (!NodeUri.in(old).equals(Optional.of(node))) {
-      throw new RefusedException(
-          RefusedException.FAILED, "%s is not a certificate of node %s".formatted(file, node));
+      throw new CertificateRefusedException(
+          CertificateRefusedException.FAILED,
+          "%s is not a certificate of node %s".formatted(file, node));
     }
     X509Certificate certificate =
         signed(() -> authority.issue(node, old.getPublicKey(), Instant.now(), life));
@@ -264,7 +268,7 @@ final class CertificateFolder {
   }
 
   /** Returns the names that have a peer or HTTPS certificate here. */
-  List<NodeName> nodes() throws RefusedException, IOException {
+  List<NodeName> nodes() throws CertificateRefusedException, IOException {
     requireAuthority();
     try (Stream<Path> entries = Files.list(folder)) {
       return entries
@@ -287,7 +291,7 @@ final class CertificateFolder {
   }
 
   /** Returns all certificates, starting with the CA's. */
-  List<Found> all() throws RefusedException, IOException {
+  List<Found> all() throws CertificateRefusedException, IOException {
     List<Found> found = new ArrayList<>();
     for (NodeName node : nodes()) {
       for (Path file :
@@ -305,18 +309,19 @@ final class CertificateFolder {
     return found;
   }
 
-  private static X509Certificate signed(Supplier<X509Certificate> signing) throws RefusedException {
+  private static X509Certificate signed(Supplier<X509Certificate> signing)
+      throws CertificateRefusedException {
     try {
       return signing.get();
     } catch (IllegalArgumentException e) {
-      throw new RefusedException(
-          RefusedException.FAILED,
+      throw new CertificateRefusedException(
+          CertificateRefusedException.FAILED,
           "%s; create a new CA in another folder, and make all nodes trust both first"
               .formatted(e.getMessage()));
     }
   }
 
-  private CertificateAuthority authority() throws RefusedException {
+  private CertificateAuthority authority() throws CertificateRefusedException {
     requireAuthority();
     TlsFiles files = new TlsFiles(folder.resolve(AUTHORITY), folder.resolve(AUTHORITY_KEY));
     try {
@@ -325,27 +330,29 @@ final class CertificateFolder {
       return new CertificateAuthority(
           (X509Certificate) store.getCertificate(only), (PrivateKey) store.getKey(only, null));
     } catch (IllegalArgumentException e) {
-      throw new RefusedException(RefusedException.FAILED, String.valueOf(e.getMessage()));
+      throw new CertificateRefusedException(
+          CertificateRefusedException.FAILED, String.valueOf(e.getMessage()));
     } catch (GeneralSecurityException e) {
       throw new IllegalStateException("a key store in memory can't be read", e);
     }
   }
 
-  private void requireAuthority() throws RefusedException {
+  private void requireAuthority() throws CertificateRefusedException {
     if (!Files.exists(folder.resolve(AUTHORITY))) {
-      throw new RefusedException(
-          RefusedException.FAILED,
+      throw new CertificateRefusedException(
+          CertificateRefusedException.FAILED,
           ("there is no CA in %s; create one with 'tidemark certs init', or name its folder"
                   + " with --dir")
               .formatted(folder));
     }
   }
 
-  private static X509Certificate read(Path file) throws RefusedException {
+  private static X509Certificate read(Path file) throws CertificateRefusedException {
     try {
       return TlsFiles.certificates(file).getFirst();
     } catch (IllegalArgumentException e) {
-      throw new RefusedException(RefusedException.FAILED, String.valueOf(e.getMessage()));
+      throw new CertificateRefusedException(
+          CertificateRefusedException.FAILED, String.valueOf(e.getMessage()));
     }
   }
 }

@@ -38,7 +38,7 @@ final class CertsHttpsCommand extends FolderCommand {
   private int days;
 
   @Override
-  void run(CertificateFolder folder) throws RefusedException, IOException {
+  void run(CertificateFolder folder) throws CertificateRefusedException, IOException {
     print(folder.issueHttps(nodes(List.of(name)).getFirst(), hosts(hosts), life(days)));
   }
 }

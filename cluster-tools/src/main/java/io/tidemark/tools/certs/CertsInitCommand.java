@@ -15,7 +15,7 @@ import picocli.CommandLine.Command;
 final class CertsInitCommand extends FolderCommand {
 
   @Override
-  void run(CertificateFolder folder) throws RefusedException, IOException {
+  void run(CertificateFolder folder) throws CertificateRefusedException, IOException {
     CertificateFolder.Found made = folder.init();
     print(
         "%s is the CA certificate, until %s; keep the key beside it away from the nodes"

@@ -37,7 +37,7 @@ final class CertsIssueCommand extends FolderCommand {
   private int days;
 
   @Override
-  void run(CertificateFolder folder) throws RefusedException, IOException {
+  void run(CertificateFolder folder) throws CertificateRefusedException, IOException {
     if (names.isEmpty() && !issuer) {
       throw usageError("name at least one NODE, or pass --issuer");
     }

@@ -36,7 +36,7 @@ final class CertsRenewCommand extends FolderCommand {
   private int days;
 
   @Override
-  void run(CertificateFolder folder) throws RefusedException, IOException {
+  void run(CertificateFolder folder) throws CertificateRefusedException, IOException {
     boolean all = names.isEmpty() && !issuer;
     for (NodeName node : all ? folder.nodes() : nodes(names)) {
       folder.renew(node, life(days)).forEach(this::print);

@@ -38,7 +38,7 @@ final class CertsShowCommand extends FolderCommand {
   }
 
   @Override
-  void run(CertificateFolder folder) throws RefusedException, IOException {
+  void run(CertificateFolder folder) throws CertificateRefusedException, IOException {
     List<CertificateFolder.Found> all = folder.all();
     switch (output) {
       case TABLE -> {

@@ -28,17 +28,17 @@ abstract class FolderCommand implements Callable<Integer> {
   private Path dir = Path.of("certs");
 
   /** Runs the command on the directory. */
-  abstract void run(CertificateFolder folder) throws RefusedException, IOException;
+  abstract void run(CertificateFolder folder) throws CertificateRefusedException, IOException;
 
   @Override
   public final Integer call() {
     try {
       run(new CertificateFolder(dir));
       return 0;
-    } catch (RefusedException e) {
+    } catch (CertificateRefusedException e) {
       return fail(e.exitCode(), String.valueOf(e.getMessage()));
     } catch (IOException e) {
-      return fail(RefusedException.FAILED, "%s can't be used: %s".formatted(dir, e));
+      return fail(CertificateRefusedException.FAILED, "%s can't be used: %s".formatted(dir, e));
     }
   }
 

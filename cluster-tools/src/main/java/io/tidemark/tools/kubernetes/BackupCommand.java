@@ -30,9 +30,9 @@ final class BackupCommand extends PodCommand {
   private int retain = 28;
 
   @Override
-  void run() throws IOException, RefusedException {
+  void run() throws IOException, UnsafeStepException {
     if (retain < 1) {
-      throw new RefusedException("--retain %d: must be 1 or more".formatted(retain));
+      throw new UnsafeStepException("--retain %d: must be 1 or more".formatted(retain));
     }
     BackupVolume volume =
         new BackupVolume(directory, Files.getFileStore(directory)::getUsableSpace, this::print);

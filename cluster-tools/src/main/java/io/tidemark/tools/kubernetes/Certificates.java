@@ -46,7 +46,7 @@ final class Certificates {
   }
 
   /** Creates what is missing, for as many voters as there can ever be. */
-  void create() throws IOException, InterruptedException, RefusedException {
+  void create() throws IOException, InterruptedException, UnsafeStepException {
     if (release.secret(AUTHORITY).isEmpty()) {
       if (release.secret(VOTERS).isPresent() || release.secret(ISSUERS).isPresent()) {
         throw missingAuthority();
@@ -83,7 +83,7 @@ final class Certificates {
   }
 
   /** Extends the certificates that expire soon. Nodes load them without a restart. */
-  void renew() throws IOException, InterruptedException, RefusedException {
+  void renew() throws IOException, InterruptedException, UnsafeStepException {
     CertificateAuthority authority = authority();
     for (String suffix : List.of(VOTERS, ISSUERS)) {
       Release.Secret secret =
@@ -127,7 +127,7 @@ final class Certificates {
   }
 
   private CertificateAuthority authority()
-      throws IOException, InterruptedException, RefusedException {
+      throws IOException, InterruptedException, UnsafeStepException {
     Release.Secret secret = release.secret(AUTHORITY).orElseThrow(this::missingAuthority);
     try {
       byte[] key =
@@ -144,8 +144,8 @@ final class Certificates {
     }
   }
 
-  private RefusedException missingAuthority() {
-    return new RefusedException(
+  private UnsafeStepException missingAuthority() {
+    return new UnsafeStepException(
         "Secret %1$s-authority is missing, and nodes would reject the certificates of a new CA; restore it, or delete the Secrets %1$s-voter-tls and %1$s-issuer-tls and run 'helm upgrade'"
             .formatted(release.name()));
   }

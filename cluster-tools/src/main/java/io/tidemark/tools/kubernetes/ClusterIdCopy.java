@@ -14,11 +14,11 @@ record ClusterIdCopy(Release release) {
 
   /** Returns nothing before the first install, and an empty string until an id is recorded. */
   Optional<String> read() throws IOException, InterruptedException {
-    return release.secret(SUFFIX).map(secret -> secret.get(ClusterRecord.CLUSTER_ID));
+    return release.secret(SUFFIX).map(secret -> secret.get(ClusterConfigMap.CLUSTER_ID));
   }
 
   void createOrUpdate(String clusterId) throws IOException, InterruptedException {
-    if (!release.createSecret(SUFFIX, Map.of(ClusterRecord.CLUSTER_ID, clusterId))) {
+    if (!release.createSecret(SUFFIX, Map.of(ClusterConfigMap.CLUSTER_ID, clusterId))) {
       update(clusterId);
     }
   }
@@ -32,8 +32,8 @@ record ClusterIdCopy(Release release) {
                     new IOException(
                         "Secret %s-%s is missing; 'helm upgrade' creates it"
                             .formatted(release.name(), SUFFIX)));
-    if (!secret.get(ClusterRecord.CLUSTER_ID).equals(clusterId)) {
-      secret.put(ClusterRecord.CLUSTER_ID, clusterId);
+    if (!secret.get(ClusterConfigMap.CLUSTER_ID).equals(clusterId)) {
+      secret.put(ClusterConfigMap.CLUSTER_ID, clusterId);
       release.save(secret);
     }
   }

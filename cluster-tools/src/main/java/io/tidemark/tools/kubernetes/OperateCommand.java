@@ -2,9 +2,9 @@ package io.tidemark.tools.kubernetes;
 
 import io.tidemark.tools.client.ApiClient;
 import io.tidemark.tools.client.ClientOptions;
-import io.tidemark.tools.cluster.reconcile.Progress;
 import io.tidemark.tools.cluster.reconcile.Reconciler;
-import io.tidemark.tools.cluster.reconcile.Target;
+import io.tidemark.tools.cluster.reconcile.StepResult;
+import io.tidemark.tools.cluster.reconcile.WantedVoters;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.ServerSocket;
@@ -100,15 +100,15 @@ final class OperateCommand extends PodCommand {
   }
 
   private boolean step(String voters) {
-    Progress progress =
-        new Reconciler(client::endpoints, System::nanoTime).step(Target.parse(voters, true));
+    StepResult progress =
+        new Reconciler(client::endpoints, System::nanoTime).step(WantedVoters.parse(voters, true));
     report(
         switch (progress) {
-          case Progress.Reached _ -> "reconciled: the voters are " + voters;
-          case Progress.Changed changed -> "done: " + changed.change().text();
-          case Progress.Waiting waiting -> "waiting: " + waiting.reason();
+          case StepResult.Reached _ -> "reconciled: the voters are " + voters;
+          case StepResult.Changed changed -> "done: " + changed.change().text();
+          case StepResult.Waiting waiting -> "waiting: " + waiting.reason();
         });
-    return progress instanceof Progress.Reached;
+    return progress instanceof StepResult.Reached;
   }
 
   private void report(String news) {

@@ -62,20 +62,20 @@ final class Operator {
   void round(List<String> roles) throws IOException, InterruptedException {
     Member member = findMember();
     String id = member.clusterId();
-    ClusterRecord record = ClusterRecord.read(release);
+    ClusterConfigMap record = ClusterConfigMap.read(release);
     if (record.isRestoring()) {
       throw new IOException(
           "the restore of %s has not finished, so cluster %s is not its result; uninstall, delete ConfigMap %3$s-cluster and the claims data-%3$s-N, and restore again"
-              .formatted(record.get(ClusterRecord.RESTORED_FROM), id, release.name()));
+              .formatted(record.get(ClusterConfigMap.RESTORED_FROM), id, release.name()));
     }
     if (!record.hasCluster()) {
-      record.with(ClusterRecord.CLUSTER_ID, id).save();
-      record = ClusterRecord.read(release);
+      record.with(ClusterConfigMap.CLUSTER_ID, id).save();
+      record = ClusterConfigMap.read(release);
     }
-    if (!record.get(ClusterRecord.CLUSTER_ID).equals(id)) {
+    if (!record.get(ClusterConfigMap.CLUSTER_ID).equals(id)) {
       throw new IOException(
           "the voters belong to cluster %s, but ConfigMap %s-cluster names %s; nothing is changed until they agree"
-              .formatted(id, release.name(), record.get(ClusterRecord.CLUSTER_ID)));
+              .formatted(id, release.name(), record.get(ClusterConfigMap.CLUSTER_ID)));
     }
     recorded = true;
     reconcile(record, member);
@@ -120,19 +120,19 @@ final class Operator {
     throw new IOException("waiting for a member: " + String.join("; ", reasons));
   }
 
-  private void reconcile(ClusterRecord record, Member member)
+  private void reconcile(ClusterConfigMap record, Member member)
       throws IOException, InterruptedException {
     int voters = record.voters();
     routeClients(record, member.ready());
     if (!step.test(release.peers(voters, domain))) {
       return;
     }
-    ClusterRecord reached =
+    ClusterConfigMap reached =
         record
-            .with(ClusterRecord.MEMBERS_MAX, voters)
+            .with(ClusterConfigMap.MEMBERS_MAX, voters)
             .with(
-                ClusterRecord.PEERS,
-                release.peers(Math.min(voters, ClusterRecord.FOUNDERS_MAX), domain));
+                ClusterConfigMap.PEERS,
+                release.peers(Math.min(voters, ClusterConfigMap.FOUNDERS_MAX), domain));
     if (!reached.equals(record)) {
       reached.save(); // Fails if another number was ordered during the round.
     }
@@ -143,7 +143,7 @@ final class Operator {
    * requests for seconds before a probe noticed. Puts them back if the order was cancelled, or if
    * too few of the others are ready to take over.
    */
-  private void routeClients(ClusterRecord record, Set<String> ready)
+  private void routeClients(ClusterConfigMap record, Set<String> ready)
       throws IOException, InterruptedException {
     long staying =
         IntStream.range(0, record.voters())
@@ -189,7 +189,7 @@ final class Operator {
                     new IOException(
                         "Secret %s-%s-key is missing; 'helm upgrade' creates it"
                             .formatted(release.name(), role)));
-    if (secret.get(ClusterRecord.CLUSTER_ID).equals(clusterId)
+    if (secret.get(ClusterConfigMap.CLUSTER_ID).equals(clusterId)
         && !secret.get("api.key").isEmpty()) {
       return;
     }
@@ -201,7 +201,7 @@ final class Operator {
         call(member.endpoint(), ApiCall.mutation("POST", "/v1/keys", request))
             .path("key")
             .asText());
-    secret.put(ClusterRecord.CLUSTER_ID, clusterId);
+    secret.put(ClusterConfigMap.CLUSTER_ID, clusterId);
     release.save(secret);
   }
 

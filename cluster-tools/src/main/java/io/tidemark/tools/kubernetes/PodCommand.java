@@ -17,14 +17,14 @@ import picocli.CommandLine.Spec;
 abstract class PodCommand implements Callable<Integer> {
   @Spec private CommandSpec spec;
 
-  abstract void run() throws IOException, InterruptedException, RefusedException;
+  abstract void run() throws IOException, InterruptedException, UnsafeStepException;
 
   @Override
   public final Integer call() throws InterruptedException {
     try {
       run();
       return ExitCode.OK.code();
-    } catch (RefusedException e) {
+    } catch (UnsafeStepException e) {
       return CommandOutput.fail(
           spec, Failure.of(ExitCode.CONFLICT, String.valueOf(e.getMessage())));
     } catch (IOException | IllegalArgumentException e) {

@@ -32,36 +32,36 @@ final class Preparation {
    * @param backup the backup or archive to restore, or an empty string
    */
   void record(int voters, String domain, String backup)
-      throws IOException, InterruptedException, RefusedException {
+      throws IOException, InterruptedException, UnsafeStepException {
     new Installation(release, voters, domain, backup).record();
   }
 
-  void rootKey() throws IOException, InterruptedException, RefusedException {
+  void rootKey() throws IOException, InterruptedException, UnsafeStepException {
     key("root", () -> ApiKeyGenerator.forNewCluster(new SecureRandom()).reveal());
   }
 
-  void requireOldRootKey() throws IOException, InterruptedException, RefusedException {
+  void requireOldRootKey() throws IOException, InterruptedException, UnsafeStepException {
     if (release.secret("root-key").isEmpty()) {
-      throw new RefusedException(
+      throw new UnsafeStepException(
           "Secret %1$s-root-key is missing, and an exact restore keeps the old cluster's API keys; create it from your copy: kubectl create secret generic %1$s-root-key --from-file=root.key. Without a copy, restore with a bound instead of restore.neverForced"
               .formatted(release.name()));
     }
   }
 
-  void masterKey() throws IOException, InterruptedException, RefusedException {
+  void masterKey() throws IOException, InterruptedException, UnsafeStepException {
     key("master", () -> MasterKey.generate().reveal());
   }
 
   private void key(String kind, Supplier<String> generator)
-      throws IOException, InterruptedException, RefusedException {
+      throws IOException, InterruptedException, UnsafeStepException {
     String suffix = kind + "-key";
     if (release.secret(suffix).isPresent()) {
       return;
     }
-    ClusterRecord record = ClusterRecord.read(release);
+    ClusterConfigMap record = ClusterConfigMap.read(release);
     // An unfinished restore starts over, with the keys that it then finds.
     if (record.hasCluster() || (!record.isRestoring() && !release.ordinalsWithClaims().isEmpty())) {
-      throw new RefusedException(
+      throw new UnsafeStepException(
           "Secret %1$s-%2$s is missing, but the cluster has data, which a new %3$s key might not fit; create the Secret from your copy, or from a new key if the cluster never had one: kubectl create secret generic %1$s-%2$s --from-file=%3$s.key"
               .formatted(release.name(), suffix, kind));
     }
@@ -72,23 +72,23 @@ final class Preparation {
 
   /** Orders a number of voters, and returns when the StatefulSet may have that many pods. */
   void scale(int voters) throws IOException, InterruptedException {
-    if (ClusterRecord.read(release).voters() != voters) {
+    if (ClusterConfigMap.read(release).voters() != voters) {
       await(
-          () -> ClusterRecord.read(release).hasCluster(),
+          () -> ClusterConfigMap.read(release).hasCluster(),
           "the cluster has not formed, so its number of voters can't change; keep the number in ConfigMap %s-cluster until it has"
               .formatted(release.name()));
-      ClusterRecord record = ClusterRecord.read(release);
+      ClusterConfigMap record = ClusterConfigMap.read(release);
       for (int ordinal = record.membersMax(); ordinal < voters; ordinal++) {
         discardVolume(ordinal);
       }
       record
-          .with(ClusterRecord.VOTERS, voters)
-          .with(ClusterRecord.MEMBERS_MAX, Math.max(voters, record.membersMax()))
+          .with(ClusterConfigMap.VOTERS, voters)
+          .with(ClusterConfigMap.MEMBERS_MAX, Math.max(voters, record.membersMax()))
           .save();
       log.accept("ordered %d voters instead of %d".formatted(voters, record.voters()));
     }
     await(
-        () -> ClusterRecord.read(release).membersMax() <= voters,
+        () -> ClusterConfigMap.read(release).membersMax() <= voters,
         "the cluster may still have more than %d members, so their pods must stay; see the log of Deployment %s-reconciler. If you are reinstalling, use the previous number of voters first"
             .formatted(voters, release.name()));
   }

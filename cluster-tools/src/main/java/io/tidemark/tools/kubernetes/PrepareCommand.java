@@ -80,14 +80,14 @@ final class PrepareCommand extends PodCommand {
   private int timeoutSeconds = 120;
 
   @Override
-  void run() throws IOException, InterruptedException, RefusedException {
+  void run() throws IOException, InterruptedException, UnsafeStepException {
     if (voters < 1 || voters > Release.VOTERS_MAX || voters % 2 == 0) {
-      throw new RefusedException("--voters %d: must be 1, 3 or 5".formatted(voters));
+      throw new UnsafeStepException("--voters %d: must be 1, 3 or 5".formatted(voters));
     }
     prepare(options.connect());
   }
 
-  void prepare(Release release) throws IOException, InterruptedException, RefusedException {
+  void prepare(Release release) throws IOException, InterruptedException, UnsafeStepException {
     Preparation preparation =
         new Preparation(release, Duration.ofSeconds(timeoutSeconds), this::print);
     preparation.record(voters, domain, backup);

@@ -14,7 +14,7 @@ final class RenewCommand extends PodCommand {
   @Mixin private ReleaseOptions options;
 
   @Override
-  void run() throws IOException, InterruptedException, RefusedException {
+  void run() throws IOException, InterruptedException, UnsafeStepException {
     new Certificates(options.connect(), Instant.now(), this::print).renew();
   }
 }

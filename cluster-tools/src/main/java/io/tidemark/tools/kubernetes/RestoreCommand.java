@@ -86,12 +86,12 @@ final class RestoreCommand extends PodCommand {
   private List<String> arguments = List.of();
 
   @Override
-  void run() throws IOException, InterruptedException, RefusedException {
+  void run() throws IOException, InterruptedException, UnsafeStepException {
     restore(options.connect(), Instant.now());
   }
 
   void restore(Release release, Instant now)
-      throws IOException, InterruptedException, RefusedException {
+      throws IOException, InterruptedException, UnsafeStepException {
     // Helm may start a retry while the pod of an attempt that timed out is still running.
     try (FileChannel lock =
             FileChannel.open(
@@ -99,11 +99,11 @@ final class RestoreCommand extends PodCommand {
                 StandardOpenOption.CREATE,
                 StandardOpenOption.WRITE);
         var _ = lock.lock()) {
-      ClusterRecord record = ClusterRecord.read(release);
+      ClusterConfigMap record = ClusterConfigMap.read(release);
       if (record.hasCluster()) {
         print(
             "cluster %s exists, so nothing is restored"
-                .formatted(record.get(ClusterRecord.CLUSTER_ID)));
+                .formatted(record.get(ClusterConfigMap.CLUSTER_ID)));
         return;
       }
       requireOrder(record, now);
@@ -115,15 +115,15 @@ final class RestoreCommand extends PodCommand {
     }
   }
 
-  private void requireOrder(ClusterRecord record, Instant now) throws RefusedException {
-    if (!record.isRestoring() || !record.get(ClusterRecord.PEERS).isEmpty()) {
-      throw new RefusedException(
+  private void requireOrder(ClusterConfigMap record, Instant now) throws UnsafeStepException {
+    if (!record.isRestoring() || !record.get(ClusterConfigMap.PEERS).isEmpty()) {
+      throw new UnsafeStepException(
           "ConfigMap %s-cluster awaits no restore, so voters may be running; 'tidemark kubernetes prepare --restore' must run first"
               .formatted(record.release().name()));
     }
     // The values may stay in Git, and be applied again when the namespace is lost years later.
     if (now.isAfter(notAfter) || now.plus(Duration.ofDays(1)).isBefore(notAfter)) {
-      throw new RefusedException(
+      throw new UnsafeStepException(
           "restore.notAfter is %s, which is not within the next 24 hours; restoring a backup twice with one bound issues IDs again, so check the file and the bound, and set a new time"
               .formatted(notAfter));
     }
@@ -133,26 +133,26 @@ final class RestoreCommand extends PodCommand {
    * Discards what an earlier attempt wrote. No voter has run on it, and this attempt may have
    * another backup, bound or key.
    */
-  private ClusterRecord begin(ClusterRecord record)
-      throws IOException, InterruptedException, RefusedException {
+  private ClusterConfigMap begin(ClusterConfigMap record)
+      throws IOException, InterruptedException, UnsafeStepException {
     Release release = record.release();
-    if (record.get(ClusterRecord.RESTORE_BEGUN).isEmpty()) {
+    if (record.get(ClusterConfigMap.RESTORE_BEGUN).isEmpty()) {
       if (Files.exists(dataDir)) {
-        throw new RefusedException(
+        throw new UnsafeStepException(
             "claim %s has data, but no cluster id is recorded; uninstall, delete the claim and ConfigMap %s-cluster, and install again"
                 .formatted(release.claim(0), release.name()));
       }
-      record.with(ClusterRecord.RESTORE_BEGUN, true).save();
+      record.with(ClusterConfigMap.RESTORE_BEGUN, true).save();
     }
     DurableFiles.deleteTree(staging());
     if (Files.exists(dataDir)) {
       Files.move(dataDir, staging(), StandardCopyOption.ATOMIC_MOVE);
       DurableFiles.deleteTree(staging());
     }
-    return ClusterRecord.read(release);
+    return ClusterConfigMap.read(release);
   }
 
-  private void writeFromArchive(ClusterRecord record) throws IOException, InterruptedException {
+  private void writeFromArchive(ClusterConfigMap record) throws IOException, InterruptedException {
     Path work = workDir.resolve("archive-restore");
     DurableFiles.deleteTree(work);
     String backup = Files.createDirectory(work).resolve("tidemark.snapshot").toString();
@@ -181,12 +181,12 @@ final class RestoreCommand extends PodCommand {
     }
   }
 
-  private void write(ClusterRecord record, List<String> backupAndOptions)
+  private void write(ClusterConfigMap record, List<String> backupAndOptions)
       throws IOException, InterruptedException {
     List<String> words = new ArrayList<>(List.of("restore", "--output=json"));
     words.add("--data-dir=" + staging());
     words.add("--name=" + record.release().voter(0));
-    words.add("--peers=" + record.get(ClusterRecord.PEERS_AFTER_RESTORE));
+    words.add("--peers=" + record.get(ClusterConfigMap.PEERS_AFTER_RESTORE));
     if (!neverForced) { // An exact restore keeps the API keys.
       words.add("--root-key-hash=" + ApiKeyFile.readRoot(rootKey).text());
     }

@@ -59,10 +59,10 @@ final class ClusterCheck {
    * may share more with this cluster, as when it takes turns with the one it was restored from.
    *
    * @param cluster the id of the cluster that sent the page
-   * @throws RefusedException if the cluster is unrelated to the target, and not accepted
+   * @throws ShippingRefusedException if the cluster is unrelated to the target, and not accepted
    */
   String resumeAfter(Target target, String cursor, Gap gap, String cluster)
-      throws IOException, RefusedException {
+      throws IOException, ShippingRefusedException {
     Optional<List<String>> stored = target.newestOfEachCluster();
     String resume = gap.common().isEmpty() ? "" : cursor;
     long furthest = resume.isEmpty() ? -1 : EventFeed.numberOf(gap.common());
@@ -84,7 +84,7 @@ final class ClusterCheck {
     if (cluster.equals(accepted)) {
       return "";
     }
-    throw new RefusedException(
+    throw new ShippingRefusedException(
         "the target was filled by cluster %s, and has no event in common with cluster %s. Check --endpoints and --to, ship to a new target, or add this cluster's events anyway with --accept-cluster %s"
             .formatted(EventFeed.clusterOf(cursor), cluster, cluster));
   }

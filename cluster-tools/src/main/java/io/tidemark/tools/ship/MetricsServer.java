@@ -12,7 +12,7 @@ final class MetricsServer implements AutoCloseable {
 
   private final HttpServer server;
 
-  MetricsServer(InetSocketAddress address, Progress progress) throws IOException {
+  MetricsServer(InetSocketAddress address, ShippingProgress progress) throws IOException {
     server = HttpServer.create(address, 0);
     server.createContext("/metrics", exchange -> respond(exchange, true, progress.metrics()));
     server.createContext(

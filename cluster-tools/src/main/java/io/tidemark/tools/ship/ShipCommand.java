@@ -94,7 +94,7 @@ public final class ShipCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws IOException, InterruptedException {
-    Progress progress = new Progress(System::nanoTime);
+    ShippingProgress progress = new ShippingProgress(System::nanoTime);
     MetricsServer server;
     try {
       server = serve(progress);
@@ -106,7 +106,7 @@ public final class ShipCommand implements Callable<Integer> {
     }
   }
 
-  private @Nullable MetricsServer serve(Progress progress) throws IOException {
+  private @Nullable MetricsServer serve(ShippingProgress progress) throws IOException {
     if (metrics.isEmpty()) {
       return null;
     }
@@ -118,7 +118,7 @@ public final class ShipCommand implements Callable<Integer> {
     }
   }
 
-  private int run(Progress progress) throws IOException, InterruptedException {
+  private int run(ShippingProgress progress) throws IOException, InterruptedException {
     Target made;
     try {
       made = target();
@@ -127,7 +127,7 @@ public final class ShipCommand implements Callable<Integer> {
     } catch (IOException | IllegalArgumentException e) {
       return fail(String.valueOf(e.getMessage()));
     }
-    ScopeCheck scopes = new ScopeCheck(client, acceptedScope, this::say);
+    KeyChangeCheck scopes = new KeyChangeCheck(client, acceptedScope, this::say);
     try (Target target = made) {
       while (true) {
         progress.stepped();
@@ -139,7 +139,7 @@ public final class ShipCommand implements Callable<Integer> {
                         + " often, or continuously")
                 : ExitCode.OK.code();
           }
-        } catch (RefusedException e) {
+        } catch (ShippingRefusedException e) {
           return fail(String.valueOf(e.getMessage()));
         } catch (IOException e) {
           if (once) {
@@ -190,8 +190,8 @@ public final class ShipCommand implements Callable<Integer> {
   /**
    * Ships from the target's cursor. Returns true when done, or false if the cursor must be reread.
    */
-  private boolean ship(Target target, ScopeCheck scopes, Progress progress)
-      throws IOException, InterruptedException, RefusedException {
+  private boolean ship(Target target, KeyChangeCheck scopes, ShippingProgress progress)
+      throws IOException, InterruptedException, ShippingRefusedException {
     if (standingBy) {
       new Standby(client, SILENCE_MILLIS_MAX).awaitTakeover(target, progress);
       standingBy = false;

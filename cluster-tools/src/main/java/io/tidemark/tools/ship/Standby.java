@@ -25,7 +25,8 @@ final class Standby {
   }
 
   /** Returns once there are pending events and the cursor has stopped advancing. */
-  void awaitTakeover(Target target, Progress progress) throws IOException, InterruptedException {
+  void awaitTakeover(Target target, ShippingProgress progress)
+      throws IOException, InterruptedException {
     String before = target.seen();
     while (true) {
       EventFeed feed = new EventFeed(client, before);

@@ -100,8 +100,9 @@ final class HookRetryTest {
         () -> prepare("--voters=5"),
         () -> {
           prepare("--voters=5");
-          assertEquals(5, ClusterRecord.read(release).voters());
-          assertEquals(LOST_CLUSTER, ClusterRecord.read(release).get(ClusterRecord.CLUSTER_ID));
+          assertEquals(5, ClusterConfigMap.read(release).voters());
+          assertEquals(
+              LOST_CLUSTER, ClusterConfigMap.read(release).get(ClusterConfigMap.CLUSTER_ID));
         });
   }
 
@@ -114,7 +115,7 @@ final class HookRetryTest {
           assertRefused("restore", () -> prepare("--voters=3"));
           assertFalse(emptyVotersWouldForm());
           prepareRestore("good", 3);
-          assertTrue(ClusterRecord.read(release).isRestoring());
+          assertTrue(ClusterConfigMap.read(release).isRestoring());
           assertTrue(kubernetes.objects.containsKey(FIRST_CLAIM));
           assertFalse(emptyVotersWouldForm());
         });
@@ -130,7 +131,7 @@ final class HookRetryTest {
         () -> restore("good", 1),
         () -> {
           assertFalse(emptyVotersWouldForm());
-          boolean finished = ClusterRecord.read(release).hasCluster();
+          boolean finished = ClusterConfigMap.read(release).hasCluster();
           prepareRestore("good", 3);
           restore("good", 987_654);
           assertRestored();
@@ -204,9 +205,9 @@ final class HookRetryTest {
   @Test
   void aRestoreThatAnOlderVersionBeganIsContinued() throws Exception {
     prepareRestore("good", 3);
-    ClusterRecord.read(release)
-        .without(ClusterRecord.PEERS_AFTER_RESTORE)
-        .with(ClusterRecord.PEERS, release.peers(1, DOMAIN))
+    ClusterConfigMap.read(release)
+        .without(ClusterConfigMap.PEERS_AFTER_RESTORE)
+        .with(ClusterConfigMap.PEERS, release.peers(1, DOMAIN))
         .save();
     assertRefused("awaits no restore", () -> restore("good", 1));
     prepareRestore("good", 3);
@@ -245,23 +246,23 @@ final class HookRetryTest {
 
   /** A voter's container needs the peers, and forms a cluster unless it is given an id. */
   private boolean emptyVotersWouldForm() throws Exception {
-    return ClusterRecord.find(release)
-        .filter(record -> record.object().path("data").has(ClusterRecord.PEERS))
+    return ClusterConfigMap.find(release)
+        .filter(record -> record.object().path("data").has(ClusterConfigMap.PEERS))
         .filter(record -> !record.hasCluster())
         .isPresent();
   }
 
   private void assertRestored() throws Exception {
-    ClusterRecord record = ClusterRecord.read(release);
+    ClusterConfigMap record = ClusterConfigMap.read(release);
     assertTrue(record.hasCluster());
-    assertEquals(release.peers(1, DOMAIN), record.get(ClusterRecord.PEERS));
+    assertEquals(release.peers(1, DOMAIN), record.get(ClusterConfigMap.PEERS));
     assertTrue(
         Files.readString(dataDir.resolve("identity"))
-            .contains(record.get(ClusterRecord.CLUSTER_ID)));
+            .contains(record.get(ClusterConfigMap.CLUSTER_ID)));
   }
 
   private static void assertRefused(String part, Executable hook) {
-    String message = String.valueOf(assertThrows(RefusedException.class, hook).getMessage());
+    String message = String.valueOf(assertThrows(UnsafeStepException.class, hook).getMessage());
     assertTrue(message.contains(part), message);
   }
 
@@ -273,7 +274,7 @@ final class HookRetryTest {
   private void runningCluster() throws Exception {
     emptyNamespace();
     prepare("--voters=3");
-    ClusterRecord.read(release).with(ClusterRecord.CLUSTER_ID, LOST_CLUSTER).save();
+    ClusterConfigMap.read(release).with(ClusterConfigMap.CLUSTER_ID, LOST_CLUSTER).save();
     new ClusterIdCopy(release).update(LOST_CLUSTER);
   }
 

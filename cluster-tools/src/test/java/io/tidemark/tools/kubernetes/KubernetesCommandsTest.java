@@ -152,7 +152,7 @@ final class KubernetesCommandsTest {
     install(3);
     for (String name : List.of("tm-authority", "tm-root-key", "tm-master-key")) {
       kubernetes.objects.remove("secrets/" + name);
-      assertFails(RefusedException.class, name + " is missing", () -> prepare(3));
+      assertFails(UnsafeStepException.class, name + " is missing", () -> prepare(3));
       assertFalse(kubernetes.objects.containsKey("secrets/" + name));
     }
   }
@@ -177,7 +177,7 @@ final class KubernetesCommandsTest {
   void votersAreNotAddedBeforeTheClusterIdIsRecorded() throws Exception {
     prepare(3);
     assertFails(IOException.class, "has not formed", () -> prepare(5));
-    assertEquals(3, ClusterRecord.read(release).voters());
+    assertEquals(3, ClusterConfigMap.read(release).voters());
   }
 
   @Test
@@ -245,22 +245,24 @@ final class KubernetesCommandsTest {
   @Test
   void aRoundThatMissedANewOrderRecordsNothing() throws Exception {
     install(3);
-    ClusterRecord stale = ClusterRecord.read(release);
+    ClusterConfigMap stale = ClusterConfigMap.read(release);
     prepare(5);
     assertFails(
         IOException.class,
         "changed meanwhile",
-        () -> stale.with(ClusterRecord.MEMBERS_MAX, 3).save());
-    assertEquals(5, ClusterRecord.read(release).membersMax());
+        () -> stale.with(ClusterConfigMap.MEMBERS_MAX, 3).save());
+    assertEquals(5, ClusterConfigMap.read(release).membersMax());
   }
 
   @Test
   void aSingleFounderLearnsOfTheOthersOnceTheyAreMembers() throws Exception {
     install(1);
     prepare(3);
-    assertEquals(release.peers(1, DOMAIN), ClusterRecord.read(release).get(ClusterRecord.PEERS));
+    assertEquals(
+        release.peers(1, DOMAIN), ClusterConfigMap.read(release).get(ClusterConfigMap.PEERS));
     settle();
-    assertEquals(release.peers(3, DOMAIN), ClusterRecord.read(release).get(ClusterRecord.PEERS));
+    assertEquals(
+        release.peers(3, DOMAIN), ClusterConfigMap.read(release).get(ClusterConfigMap.PEERS));
   }
 
   @Test
@@ -283,20 +285,20 @@ final class KubernetesCommandsTest {
   void aRestoreRefusesWhatTheOldClusterLeft() throws Exception {
     install(3);
     assertFails(
-        RefusedException.class,
+        UnsafeStepException.class,
         "ConfigMap tm-cluster belongs",
         () -> preparation.record(3, DOMAIN, "a"));
     kubernetes.objects.remove("configmaps/tm-cluster");
     add("persistentvolumeclaims/data-tm-1");
     assertFails(
-        RefusedException.class,
+        UnsafeStepException.class,
         "claim data-tm-1 belongs",
         () -> preparation.record(3, DOMAIN, "a"));
   }
 
   @Test
   void anExactRestoreNeedsTheOldRootKey() throws Exception {
-    assertFails(RefusedException.class, "from your copy", preparation::requireOldRootKey);
+    assertFails(UnsafeStepException.class, "from your copy", preparation::requireOldRootKey);
     release.createSecret("root-key", Map.of("root.key", "old"));
     preparation.requireOldRootKey();
     assertEquals("old", secret("root-key").get("root.key"));
@@ -306,7 +308,7 @@ final class KubernetesCommandsTest {
   void aClusterThatFormedDuringARestoreIsNotRecorded() throws Exception {
     preparation.record(3, DOMAIN, "a");
     assertFails(IOException.class, "has not finished", this::settle);
-    assertFalse(ClusterRecord.read(release).hasCluster());
+    assertFalse(ClusterConfigMap.read(release).hasCluster());
   }
 
   @Test
@@ -315,10 +317,10 @@ final class KubernetesCommandsTest {
     add("persistentvolumeclaims/data-tm-0");
     kubernetes.objects.remove("configmaps/tm-cluster");
     prepare(3);
-    assertEquals("first", ClusterRecord.read(release).get(ClusterRecord.CLUSTER_ID));
-    ClusterRecord.read(release).with(ClusterRecord.CLUSTER_ID, "").save();
+    assertEquals("first", ClusterConfigMap.read(release).get(ClusterConfigMap.CLUSTER_ID));
+    ClusterConfigMap.read(release).with(ClusterConfigMap.CLUSTER_ID, "").save();
     prepare(3);
-    assertEquals("first", ClusterRecord.read(release).get(ClusterRecord.CLUSTER_ID));
+    assertEquals("first", ClusterConfigMap.read(release).get(ClusterConfigMap.CLUSTER_ID));
   }
 
   @Test
@@ -326,9 +328,9 @@ final class KubernetesCommandsTest {
     install(3);
     kubernetes.objects.remove("configmaps/tm-cluster");
     kubernetes.objects.remove("secrets/tm-identity");
-    assertFails(RefusedException.class, "tm-authority shows", () -> prepare(3));
+    assertFails(UnsafeStepException.class, "tm-authority shows", () -> prepare(3));
     add("persistentvolumeclaims/data-tm-0");
-    assertFails(RefusedException.class, "tm-authority shows", () -> prepare(3));
+    assertFails(UnsafeStepException.class, "tm-authority shows", () -> prepare(3));
   }
 
   @Test
@@ -336,7 +338,7 @@ final class KubernetesCommandsTest {
     preparation.record(3, "wrong", "");
     install(3);
     assertFails(
-        RefusedException.class,
+        UnsafeStepException.class,
         "ConfigMap tm-cluster has the peers",
         () -> preparation.record(3, "wrong", ""));
   }
@@ -345,7 +347,8 @@ final class KubernetesCommandsTest {
   void aCorrectedDomainKeepsTheNumberOfFounders() throws Exception {
     preparation.record(3, "wrong", "");
     preparation.record(1, DOMAIN, "");
-    assertEquals(release.peers(3, DOMAIN), ClusterRecord.read(release).get(ClusterRecord.PEERS));
+    assertEquals(
+        release.peers(3, DOMAIN), ClusterConfigMap.read(release).get(ClusterConfigMap.PEERS));
   }
 
   @Test
@@ -353,7 +356,8 @@ final class KubernetesCommandsTest {
     preparation.record(3, DOMAIN, "a");
     RestoreCommand command = restoreCommand(new StringWriter());
     for (Instant now : List.of(NOW.plusSeconds(1), NOW.minus(Duration.ofHours(25)))) {
-      assertFails(RefusedException.class, "restore.notAfter", () -> command.restore(release, now));
+      assertFails(
+          UnsafeStepException.class, "restore.notAfter", () -> command.restore(release, now));
     }
   }
 
@@ -375,16 +379,16 @@ final class KubernetesCommandsTest {
   @Test
   void noKeyIsInventedForVolumesThatOutlivedTheRecord() {
     add("persistentvolumeclaims/data-tm-1");
-    assertFails(RefusedException.class, "tm-master-key is missing", () -> prepare(3));
+    assertFails(UnsafeStepException.class, "tm-master-key is missing", () -> prepare(3));
   }
 
   @Test
   void aClusterWhoseVolumesAndRecordAreGoneIsOnlyRestored() throws Exception {
     install(3);
     kubernetes.objects.remove("configmaps/tm-cluster");
-    assertFails(RefusedException.class, "restore a backup", () -> prepare(3));
+    assertFails(UnsafeStepException.class, "restore a backup", () -> prepare(3));
     preparation.record(3, DOMAIN, "a");
-    assertEquals("a", ClusterRecord.read(release).get(ClusterRecord.RESTORED_FROM));
+    assertEquals("a", ClusterConfigMap.read(release).get(ClusterConfigMap.RESTORED_FROM));
   }
 
   @Test

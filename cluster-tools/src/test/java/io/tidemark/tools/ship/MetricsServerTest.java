@@ -21,7 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 final class MetricsServerTest {
 
   private final AtomicLong nanos = new AtomicLong();
-  private final Progress progress = new Progress(nanos::get);
+  private final ShippingProgress progress = new ShippingProgress(nanos::get);
   @AutoClose private final HttpClient http = HttpClient.newHttpClient();
   @AutoClose private final MetricsServer server;
 
@@ -39,7 +39,7 @@ final class MetricsServerTest {
   void aRetryingShipperLagsButOnlyAHungOneFailsTheProbe() throws IOException, InterruptedException {
     assertTrue(get("/metrics").body().contains("\ntidemark_ship_lag_seconds +Inf\n"));
     progress.caughtUp();
-    nanos.addAndGet(Progress.STEP_MAX.plusSeconds(1).toNanos());
+    nanos.addAndGet(ShippingProgress.STEP_MAX.plusSeconds(1).toNanos());
     assertEquals(503, get("/health/liveness").statusCode());
     progress.stepped();
     assertEquals(200, get("/health/liveness").statusCode());

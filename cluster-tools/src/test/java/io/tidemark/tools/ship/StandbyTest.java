@@ -65,7 +65,7 @@ final class StandbyTest {
       node.first("");
       Options options = new Options();
       new CommandLine(options).parseArgs("--endpoints", node.url());
-      Progress progress = new Progress(() -> 0);
+      ShippingProgress progress = new ShippingProgress(() -> 0);
       new Standby(options.client, 1).awaitTakeover(target, progress);
       assertTrue(progress.metrics().contains("lag_seconds 0"), progress::metrics);
       assertEquals(4, node.calls().size(), "one without an event, and one for each look");

@@ -8,7 +8,6 @@ import io.tidemark.node.service.request.TenantRotation;
 import io.tidemark.node.service.request.Turns;
 import java.time.Duration;
 import java.util.concurrent.Executor;
-import java.util.function.LongSupplier;
 
 /**
  * Shares one event loop between large batches from memory and everything else.

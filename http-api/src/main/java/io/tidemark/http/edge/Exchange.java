@@ -2,9 +2,9 @@ package io.tidemark.http.edge;
 
 import io.micronaut.http.HttpRequest;
 import io.micronaut.http.HttpRequestWrapper;
+import io.tidemark.clock.Ticker;
 import io.tidemark.http.problem.HttpProblems;
 import io.tidemark.node.service.request.RequestContext;
-import io.tidemark.clock.Ticker;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 

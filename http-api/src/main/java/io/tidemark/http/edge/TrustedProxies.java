@@ -1,9 +1,9 @@
 package io.tidemark.http.edge;
 
-import io.tidemark.clock.Ticker;
 import io.netty.handler.codec.http.EmptyHttpHeaders;
 import io.netty.handler.codec.http.HttpHeaders;
 import io.netty.util.AsciiString;
+import io.tidemark.clock.Ticker;
 import io.tidemark.node.config.Network;
 import io.tidemark.node.config.ProxyList;
 import io.tidemark.node.service.request.Credential;
@@ -11,7 +11,6 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.SocketAddress;
 import java.util.List;
-import java.util.function.LongSupplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;

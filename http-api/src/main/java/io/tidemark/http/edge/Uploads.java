@@ -2,6 +2,7 @@ package io.tidemark.http.edge;
 
 import io.micronaut.http.ServerHttpRequest;
 import io.micronaut.http.exceptions.ContentLengthExceededException;
+import io.tidemark.clock.Ticker;
 import io.tidemark.http.problem.HttpProblems;
 import io.tidemark.http.problem.ServerLimits;
 import io.tidemark.importer.ContainerMemory;
@@ -12,7 +13,6 @@ import io.tidemark.node.service.request.Problem;
 import io.tidemark.node.service.request.ProblemException;
 import io.tidemark.node.service.request.RequestContext;
 import io.tidemark.node.service.request.Requester.Work;
-import io.tidemark.clock.Ticker;
 import jakarta.annotation.PreDestroy;
 import jakarta.inject.Singleton;
 import java.io.IOException;

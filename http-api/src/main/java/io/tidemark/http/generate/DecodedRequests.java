@@ -23,7 +23,7 @@ final class DecodedRequests {
   }
 
   /** A request whose repeats can be served without decoding. */
-  record Repeatable(HttpRequest head, GenerateRequest request) {}
+  record Repeatable(HttpRequest head, ParsedGenerateRequest request) {}
 
   private int heads;
   private int parts;
@@ -65,7 +65,7 @@ final class DecodedRequests {
    * @param served ignored unless it is the latest decoded request, which a held one may not be
    */
   @SuppressWarnings("ReferenceEquality") // The same instance, not an equal one.
-  void markRepeatable(HttpRequest served, GenerateRequest request) {
+  void markRepeatable(HttpRequest served, ParsedGenerateRequest request) {
     if (served == head) {
       repeatable = new Repeatable(served, request);
     }

@@ -17,12 +17,12 @@ import io.netty.handler.codec.http.LastHttpContent;
 import io.netty.handler.timeout.IdleState;
 import io.netty.handler.timeout.IdleStateEvent;
 import io.netty.util.ReferenceCountUtil;
+import io.tidemark.clock.Ticker;
 import io.tidemark.http.edge.ContinueResponse;
 import io.tidemark.http.problem.HttpProblems;
 import io.tidemark.node.service.request.Problem;
 import io.tidemark.node.service.request.ProblemException;
 import io.tidemark.node.service.request.RunningRequest;
-import io.tidemark.clock.Ticker;
 import java.util.ArrayDeque;
 import org.jspecify.annotations.Nullable;
 
@@ -332,7 +332,7 @@ final class GenerateHandler extends ChannelDuplexHandler {
 
   private void respond(ChannelHandlerContext context, RequestEnvelope begun, HttpContent lastPart) {
     RequestEnvelope current = envelopes.reauthenticate(context.channel(), begun);
-    GenerateRequest request;
+    ParsedGenerateRequest request;
     try {
       request =
           service.resolve(

@@ -25,7 +25,8 @@ final class GenerateRequestReader {
   private byte[] lastBytes = NO_BYTES;
   private String lastQuery = "";
   private ByteBuf lastBody = Unpooled.EMPTY_BUFFER;
-  private GenerateRequest lastRequest = GenerateRequest.empty(RequestContexts.ANYONE, false);
+  private ParsedGenerateRequest lastRequest =
+      ParsedGenerateRequest.empty(RequestContexts.ANYONE, false);
 
   /** Returns whether part of the body has arrived. */
   boolean hasBegun() {
@@ -58,7 +59,7 @@ final class GenerateRequestReader {
    *
    * @param part the last part, not yet added
    */
-  GenerateRequest read(ByteBuf part, RequestEnvelope envelope, ByteBufAllocator allocator) {
+  ParsedGenerateRequest read(ByteBuf part, RequestEnvelope envelope, ByteBufAllocator allocator) {
     ByteBuf body = collected;
     if (body == null) {
       return read(part, envelope);
@@ -87,13 +88,13 @@ final class GenerateRequestReader {
     }
   }
 
-  private GenerateRequest read(ByteBuf body, RequestEnvelope envelope) {
+  private ParsedGenerateRequest read(ByteBuf body, RequestEnvelope envelope) {
     boolean plain = envelope.wantsPlain();
     String query = envelope.query();
     if (body.isReadable()) {
       envelope.requireReadableBody();
     } else if (query.isEmpty()) {
-      return GenerateRequest.empty(envelope.context(), plain);
+      return ParsedGenerateRequest.empty(envelope.context(), plain);
     }
     if (plain == lastRequest.plain()
         && query.equals(lastQuery)
@@ -102,7 +103,8 @@ final class GenerateRequestReader {
       return lastRequest.withContext(envelope.context());
     }
     byte[] bytes = ByteBufUtil.getBytes(body);
-    GenerateRequest request = GenerateRequest.read(envelope.context(), query, bytes, plain);
+    ParsedGenerateRequest request =
+        ParsedGenerateRequest.read(envelope.context(), query, bytes, plain);
     latestBytes = bytes;
     if (query.length() + bytes.length <= CACHED_BYTES_MAX) {
       lastBytes = bytes;

@@ -27,7 +27,7 @@ final class GenerateResponder {
   boolean tryIssue(
       ChannelHandlerContext context,
       RequestEnvelope envelope,
-      GenerateRequest request,
+      ParsedGenerateRequest request,
       boolean last) {
     HttpReply reply = service.tryIssue(envelope, request, context.alloc());
     if (reply == null) {
@@ -45,7 +45,7 @@ final class GenerateResponder {
   void issueLater(
       ChannelHandlerContext context,
       RequestEnvelope envelope,
-      GenerateRequest request,
+      ParsedGenerateRequest request,
       byte[] body,
       boolean last,
       Runnable onReady) {

@@ -8,6 +8,7 @@ import io.netty.channel.ChannelHandlerContext;
 import io.netty.handler.codec.http.HttpHeaders;
 import io.netty.util.AsciiString;
 import io.netty.util.concurrent.FastThreadLocal;
+import io.tidemark.clock.Ticker;
 import io.tidemark.core.value.TenantId;
 import io.tidemark.http.capacity.WaitingRequests;
 import io.tidemark.http.capacity.WaitingRequests.Claim;
@@ -29,7 +30,6 @@ import io.tidemark.node.service.request.Requester;
 import io.tidemark.node.service.request.Requester.Work;
 import io.tidemark.node.service.request.Result;
 import io.tidemark.node.service.request.RunningRequest;
-import io.tidemark.clock.Ticker;
 import io.tidemark.node.support.failure.Causes;
 import java.nio.charset.StandardCharsets;
 import java.time.format.DateTimeFormatter;
@@ -125,9 +125,9 @@ final class GenerateService {
   }
 
   /** Applies the query's tenant and the idempotency key, if any, to a request. */
-  GenerateRequest resolve(RequestEnvelope envelope, GenerateRequest parsed) {
-    TenantId tenant = GenerateRequest.tenant(envelope.query());
-    GenerateRequest addressed =
+  ParsedGenerateRequest resolve(RequestEnvelope envelope, ParsedGenerateRequest parsed) {
+    TenantId tenant = ParsedGenerateRequest.tenant(envelope.query());
+    ParsedGenerateRequest addressed =
         tenant == null
             ? parsed
             : parsed.withContext(contexts.forTenant(envelope.context(), tenant));
@@ -151,7 +151,7 @@ final class GenerateService {
 
   /** Serves a request from memory, or returns null if it has to wait. */
   @Nullable HttpReply tryIssue(
-      RequestEnvelope envelope, GenerateRequest parsed, ByteBufAllocator allocator) {
+      RequestEnvelope envelope, ParsedGenerateRequest parsed, ByteBufAllocator allocator) {
     if (parsed.request().idempotency() != null
         || (forwarder != null && !parsed.request().isPlain())) {
       return null;
@@ -176,7 +176,7 @@ final class GenerateService {
    * @return the body, or null if the request must take the normal path; no IDs reach the client in
    *     that case
    */
-  @Nullable IdText tryIssueRepeat(GenerateRequest parsed) {
+  @Nullable IdText tryIssueRepeat(ParsedGenerateRequest parsed) {
     IdText text = beginBody(parsed);
     try {
       if (issuing.tryIssue(parsed.request(), text) instanceof Result.Success) {
@@ -198,7 +198,7 @@ final class GenerateService {
   void issue(
       ChannelHandlerContext context,
       RequestEnvelope envelope,
-      GenerateRequest parsed,
+      ParsedGenerateRequest parsed,
       byte[] body,
       Consumer<HttpReply> callback) {
     if (forwarder != null && !parsed.request().isPlain()) {
@@ -268,7 +268,7 @@ final class GenerateService {
 
   private HttpReply reply(
       RequestEnvelope envelope,
-      GenerateRequest parsed,
+      ParsedGenerateRequest parsed,
       Result<IssuedIds> result,
       ByteBufAllocator allocator) {
     return switch (result) {
@@ -321,7 +321,7 @@ final class GenerateService {
     return HttpReply.problem(envelope, HttpProblems.internalError(envelope.id(), false));
   }
 
-  private IdText beginBody(GenerateRequest parsed) {
+  private IdText beginBody(ParsedGenerateRequest parsed) {
     IdText text = texts.get();
     if (parsed.plain()) {
       return text.begin(IdText.Shape.LINES);
@@ -332,13 +332,13 @@ final class GenerateService {
   }
 
   private static HttpReply finishReply(
-      GenerateRequest parsed, IdText text, byte[] objectEnd, ByteBufAllocator allocator) {
+      ParsedGenerateRequest parsed, IdText text, byte[] objectEnd, ByteBufAllocator allocator) {
     end(parsed, text, objectEnd);
     return HttpReply.ids(
         parsed.plain() ? HttpReply.PLAIN : HttpReply.JSON, copied(text, allocator));
   }
 
-  private static void end(GenerateRequest parsed, IdText text, byte[] objectEnd) {
+  private static void end(ParsedGenerateRequest parsed, IdText text, byte[] objectEnd) {
     if (!parsed.plain()) {
       if (parsed.counted()) {
         endList(text);

@@ -80,7 +80,7 @@ final class PassedRequests {
       RequestContext context = contexts.connection().of(head, channel.remoteAddress());
       TenantId named =
           context.caller().grants().isRoot()
-              ? GenerateRequest.tenant(Route.query(head.uri()))
+              ? ParsedGenerateRequest.tenant(Route.query(head.uri()))
               : null;
       return (named == null ? context : contexts.forTenant(context, named)).caller();
     } catch (RuntimeException e) {

@@ -56,7 +56,7 @@ final class RepeatedRequests extends ChannelInboundHandlerAdapter {
    */
   private record Cached(
       RequestPattern pattern,
-      GenerateRequest request,
+      ParsedGenerateRequest request,
       long generation,
       RequestMeters.Counts counts) {}
 

@@ -5,13 +5,13 @@ import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpHeaders;
 import io.netty.handler.codec.http.HttpMethod;
 import io.netty.handler.codec.http.HttpRequest;
+import io.tidemark.clock.Ticker;
 import io.tidemark.http.edge.AccessLog;
 import io.tidemark.http.edge.CorsPolicy;
 import io.tidemark.http.edge.ForeignPages;
 import io.tidemark.http.edge.RequestContexts;
 import io.tidemark.http.edge.RequestIds;
 import io.tidemark.node.service.request.Problem;
-import io.tidemark.clock.Ticker;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 

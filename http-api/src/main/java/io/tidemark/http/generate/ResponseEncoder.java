@@ -46,7 +46,7 @@ final class ResponseEncoder {
    *
    * @param requestId the client's id, already validated; null to generate one
    */
-  void write(ByteBuf out, GenerateRequest request, @Nullable String requestId, IdText body) {
+  void write(ByteBuf out, ParsedGenerateRequest request, @Nullable String requestId, IdText body) {
     out.ensureWritable(HEAD_BYTES_MAX + body.length());
     out.writeBytes(TO_REQUEST_ID);
     ByteBufUtil.writeAscii(out, requestId == null ? requestIds.next() : requestId);

@@ -3,9 +3,9 @@ package io.tidemark.http.generate;
 import io.netty.channel.ChannelFutureListener;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.handler.codec.http.FullHttpResponse;
+import io.tidemark.clock.Ticker;
 import io.tidemark.http.edge.AccessLog;
 import io.tidemark.node.service.IssueRequest;
-import io.tidemark.clock.Ticker;
 import java.util.ArrayDeque;
 import org.jspecify.annotations.Nullable;
 

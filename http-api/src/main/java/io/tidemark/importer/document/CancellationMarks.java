@@ -126,9 +126,9 @@ final class CancellationMarks {
   }
 
   private boolean isPlausibleDate(String cell, TableRow row) {
-    Map<DateOrder, LocalDate> days = DateText.days(cell);
+    Map<DayMonthOrder, LocalDate> days = DateText.days(cell);
     if (days.size() > 1) {
-      days.remove(DateOrder.YMD); // It would make 2012 of 12/12/30.
+      days.remove(DayMonthOrder.YMD); // It would make 2012 of 12/12/30.
     }
     Optional<LocalDate> issued =
         DateText.days(columns.text(row, Column.DATE)).values().stream()

@@ -250,8 +250,8 @@ final class ColumnChoice {
   }
 
   private static boolean isOtherDay(String first, String other) {
-    Map<DateOrder, String> days = DateText.meanings(first);
-    Map<DateOrder, String> otherDays = DateText.meanings(other);
+    Map<DayMonthOrder, String> days = DateText.meanings(first);
+    Map<DayMonthOrder, String> otherDays = DateText.meanings(other);
     return !otherDays.isEmpty()
         && days.entrySet().stream()
             .noneMatch(

@@ -42,12 +42,12 @@ final class DateColumn {
   private final PlausibleDates plausible;
   private final DateEvidence otherEvidence;
   private final boolean isUtc;
-  private final Set<DateOrder> possible;
+  private final Set<DayMonthOrder> possible;
   private final Map<String, String> dates = new HashMap<>();
   private String evidence = "--date-format";
   private boolean hasSeenAllRows;
   private String latestText = "";
-  private Map<DateOrder, String> latestMeanings = Map.of();
+  private Map<DayMonthOrder, String> latestMeanings = Map.of();
 
   DateColumn(
       ChosenColumns columns,
@@ -64,7 +64,7 @@ final class DateColumn {
     this.isUtc = Headings.saysUtc(columns.heading(Column.DATE));
     this.possible =
         options.dateOrder() == null
-            ? EnumSet.allOf(DateOrder.class)
+            ? EnumSet.allOf(DayMonthOrder.class)
             : EnumSet.of(options.dateOrder());
   }
 
@@ -134,7 +134,7 @@ final class DateColumn {
   }
 
   /** Times rarely repeat, but each is needed twice in a row. */
-  private Map<DateOrder, String> meanings(String text) {
+  private Map<DayMonthOrder, String> meanings(String text) {
     if (!text.equals(latestText)) {
       latestText = text;
       latestMeanings =
@@ -144,7 +144,7 @@ final class DateColumn {
   }
 
   private String resolve(int row, String id, String text) throws IOException {
-    Map<DateOrder, String> meanings = meanings(text);
+    Map<DayMonthOrder, String> meanings = meanings(text);
     narrow(row, text, meanings.keySet());
     boolean isAmbiguous = meanings.values().stream().distinct().count() > 1;
     if (isAmbiguous && !hasSeenAllRows) {
@@ -177,14 +177,14 @@ final class DateColumn {
   }
 
   private boolean isDayFirst(String text) {
-    return possible.contains(DateOrder.DMY)
+    return possible.contains(DayMonthOrder.DMY)
         && DAY_FIRST.matcher(text).lookingAt()
-        && otherEvidence.against(DateOrder.DMY) == null
+        && otherEvidence.against(DayMonthOrder.DMY) == null
         && !otherEvidence.suggestsYearFirst();
   }
 
   private boolean checkGivenOrder(int row, String id, String text) {
-    DateOrder given = options.dateOrder();
+    DayMonthOrder given = options.dateOrder();
     String contradiction = given == null ? null : otherEvidence.against(given);
     if (contradiction == null || options.allowsUnusualDates()) {
       return true;
@@ -199,8 +199,8 @@ final class DateColumn {
   }
 
   /** Another column may have its own format, so it makes an order likely, but doesn't settle it. */
-  private void askForOrder(int row, String id, String text, Map<DateOrder, String> meanings) {
-    List<DateOrder> orders = otherEvidence.ranked(possible);
+  private void askForOrder(int row, String id, String text, Map<DayMonthOrder, String> meanings) {
+    List<DayMonthOrder> orders = otherEvidence.ranked(possible);
     List<String> names = orders.stream().map(ApiNames::of).toList();
     String reason = "assumes that %s is %s".formatted(text, meanings.get(orders.getFirst()));
     String witness = otherEvidence.against(orders.get(1));
@@ -214,7 +214,7 @@ final class DateColumn {
             : SuggestedOption.question("date_format", names, reason));
   }
 
-  private List<String> readings(Map<DateOrder, String> meanings) {
+  private List<String> readings(Map<DayMonthOrder, String> meanings) {
     List<String> readings = new ArrayList<>();
     meanings.forEach(
         (order, date) -> {
@@ -248,7 +248,7 @@ final class DateColumn {
     }
   }
 
-  private void narrow(int row, String text, Set<DateOrder> valid) {
+  private void narrow(int row, String text, Set<DayMonthOrder> valid) {
     if (!Collections.disjoint(valid, possible) && possible.retainAll(valid)) {
       evidence = "%s in row %d".formatted(text, row);
     }

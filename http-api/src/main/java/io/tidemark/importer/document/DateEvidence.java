@@ -24,10 +24,11 @@ final class DateEvidence {
   private final ChosenColumns columns;
   private final List<Integer> others;
   private final PlausibleDates plausible;
-  private final Map<DateOrder, String> contradictions = new EnumMap<>(DateOrder.class);
-  private final Map<DateOrder, LongSummaryStatistics> epochDays = new EnumMap<>(DateOrder.class);
-  private final Set<DateOrder> implausible = EnumSet.noneOf(DateOrder.class);
-  private final Set<DateOrder> valid = EnumSet.allOf(DateOrder.class);
+  private final Map<DayMonthOrder, String> contradictions = new EnumMap<>(DayMonthOrder.class);
+  private final Map<DayMonthOrder, LongSummaryStatistics> epochDays =
+      new EnumMap<>(DayMonthOrder.class);
+  private final Set<DayMonthOrder> implausible = EnumSet.noneOf(DayMonthOrder.class);
+  private final Set<DayMonthOrder> valid = EnumSet.allOf(DayMonthOrder.class);
   private final Set<String> seen = new HashSet<>();
 
   DateEvidence(ChosenColumns columns, PlausibleDates plausible) {
@@ -38,7 +39,7 @@ final class DateEvidence {
 
   /** Notes a document's own date. */
   void addDate(String text) {
-    Set<DateOrder> orders = DateText.meanings(text).keySet();
+    Set<DayMonthOrder> orders = DateText.meanings(text).keySet();
     if (!Collections.disjoint(orders, valid)) {
       valid.retainAll(orders);
     }
@@ -61,15 +62,15 @@ final class DateEvidence {
       if (!NUMERIC_DATE.matcher(cell).lookingAt() || seen.contains(cell)) {
         continue;
       }
-      Set<DateOrder> orders = DateText.meanings(cell).keySet();
+      Set<DayMonthOrder> orders = DateText.meanings(cell).keySet();
       if (orders.isEmpty()) {
         continue;
       } else if (seen.size() < SEEN_MAX) {
         seen.add(cell);
       }
-      for (DateOrder order : DateOrder.values()) {
+      for (DayMonthOrder order : DayMonthOrder.values()) {
         // A year of four digits at the end says nothing about dates that begin with theirs.
-        if (!orders.contains(order) && order != DateOrder.YMD) {
+        if (!orders.contains(order) && order != DayMonthOrder.YMD) {
           contradictions.computeIfAbsent(
               order,
               _ ->
@@ -86,28 +87,28 @@ final class DateEvidence {
   }
 
   /** Returns a cell of another column that is no date in this order, or null. */
-  @Nullable String against(DateOrder order) {
+  @Nullable String against(DayMonthOrder order) {
     return isSettled() ? null : contradictions.get(order);
   }
 
   /** With the day first, 26.01.15 and 26.01.20 would be five years apart. */
   boolean suggestsYearFirst() {
-    return valid.contains(DateOrder.YMD)
-        && !implausible.contains(DateOrder.YMD)
-        && (implausible.contains(DateOrder.DMY)
-            || spanDays(DateOrder.DMY) >= spanDays(DateOrder.YMD) + YEAR_DAYS / 2);
+    return valid.contains(DayMonthOrder.YMD)
+        && !implausible.contains(DayMonthOrder.YMD)
+        && (implausible.contains(DayMonthOrder.DMY)
+            || spanDays(DayMonthOrder.DMY) >= spanDays(DayMonthOrder.YMD) + YEAR_DAYS / 2);
   }
 
   /** Returns the orders, beginning with those that nothing speaks against. */
-  List<DateOrder> ranked(Set<DateOrder> orders) {
+  List<DayMonthOrder> ranked(Set<DayMonthOrder> orders) {
     return orders.stream()
         .sorted(
-            Comparator.comparing((DateOrder order) -> against(order) != null)
+            Comparator.comparing((DayMonthOrder order) -> against(order) != null)
                 .thenComparing(implausible::contains))
         .toList();
   }
 
-  private long spanDays(DateOrder order) {
+  private long spanDays(DayMonthOrder order) {
     LongSummaryStatistics days = epochDays.get(order);
     return days == null ? 0 : days.getMax() - days.getMin();
   }

@@ -52,8 +52,8 @@ final class DateText {
    * order is evident has the same meaning in all orders. A date without a year is returned like
    * {@code --01-31}.
    */
-  static Map<DateOrder, String> meanings(String cell) {
-    Map<DateOrder, String> meanings = new EnumMap<>(DateOrder.class);
+  static Map<DayMonthOrder, String> meanings(String cell) {
+    Map<DayMonthOrder, String> meanings = new EnumMap<>(DayMonthOrder.class);
     if (cell.length() > LENGTH_MAX) {
       return meanings;
     }
@@ -68,7 +68,7 @@ final class DateText {
     }
     LocalDate previous = null;
     String meaning = "";
-    for (DateOrder order : DateOrder.values()) {
+    for (DayMonthOrder order : DayMonthOrder.values()) {
       try {
         LocalDate day = day(parts, order);
         if (day != null) {
@@ -89,8 +89,8 @@ final class DateText {
   }
 
   /** Returns the day for each order in which the text is a date with a year. */
-  static Map<DateOrder, LocalDate> days(String cell) {
-    Map<DateOrder, LocalDate> days = new EnumMap<>(DateOrder.class);
+  static Map<DayMonthOrder, LocalDate> days(String cell) {
+    Map<DayMonthOrder, LocalDate> days = new EnumMap<>(DayMonthOrder.class);
     meanings(cell)
         .forEach(
             (order, meaning) -> {
@@ -117,14 +117,14 @@ final class DateText {
     return meaning.startsWith("--");
   }
 
-  private static Map<DateOrder, String> withoutYear(List<String> parts) {
-    Map<DateOrder, String> meanings = new EnumMap<>(DateOrder.class);
-    for (DateOrder order : DateOrder.values()) {
+  private static Map<DayMonthOrder, String> withoutYear(List<String> parts) {
+    Map<DayMonthOrder, String> meanings = new EnumMap<>(DayMonthOrder.class);
+    for (DayMonthOrder order : DayMonthOrder.values()) {
       try {
         LocalDate day =
             day(
                 List.of(parts.get(0), parts.get(1), LEAP_YEAR),
-                order == DateOrder.YMD ? DateOrder.MDY : order);
+                order == DayMonthOrder.YMD ? DayMonthOrder.MDY : order);
         if (day != null) {
           meanings.put(order, MonthDay.from(day).toString());
         }
@@ -178,7 +178,7 @@ final class DateText {
     return parts;
   }
 
-  private static @Nullable LocalDate day(List<String> parts, DateOrder order) {
+  private static @Nullable LocalDate day(List<String> parts, DayMonthOrder order) {
     if (parts.size() != 3) {
       return null;
     }

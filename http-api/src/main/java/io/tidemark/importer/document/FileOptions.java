@@ -31,7 +31,7 @@ public final class FileOptions {
   private boolean ignoresCancellationColumns;
   private @Nullable String sheet;
   private @Nullable Charset encoding;
-  private @Nullable DateOrder dateOrder;
+  private @Nullable DayMonthOrder dateOrder;
   private @Nullable Integer year;
 
   private FileOptions(List<Map.Entry<String, String>> given) {
@@ -64,7 +64,7 @@ public final class FileOptions {
       case "cancelled_if" -> parseCancelledIf(value);
       case "sheet" -> sheet = value;
       case "encoding" -> encoding = charset(value);
-      case "date_format" -> dateOrder = DateOrder.parse(value);
+      case "date_format" -> dateOrder = DayMonthOrder.parse(value);
       case "year" -> year = parseYear(value);
       case "allow_missing_refs",
           "allow_jump",
@@ -164,7 +164,7 @@ public final class FileOptions {
     return sheet;
   }
 
-  @Nullable DateOrder dateOrder() {
+  @Nullable DayMonthOrder dateOrder() {
     return dateOrder;
   }
 

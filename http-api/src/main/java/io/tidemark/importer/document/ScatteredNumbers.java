@@ -87,7 +87,7 @@ final class ScatteredNumbers {
             .sorted(Comparator.comparingLong(row -> row.numbers().other()))
             .toList();
     long[] chosen = rows.stream().mapToLong(row -> row.numbers().chosen()).toArray();
-    return Stream.of(DateOrder.values()).anyMatch(order -> followDates(rows, order))
+    return Stream.of(DayMonthOrder.values()).anyMatch(order -> followDates(rows, order))
         && !mayCountRows(run)
         && differInLength(chosen)
         && shareOutOfOrder(chosen) >= 1.0 / 3;
@@ -133,7 +133,7 @@ final class ScatteredNumbers {
     return 2.0 * lower / numbers.length / (numbers.length - 1);
   }
 
-  private static boolean followDates(List<DatedPair> rows, DateOrder order) {
+  private static boolean followDates(List<DatedPair> rows, DayMonthOrder order) {
     long[] days =
         rows.stream()
             .map(row -> day(row.date(), order))
@@ -143,7 +143,7 @@ final class ScatteredNumbers {
     return LongStream.of(days).distinct().count() >= DAYS_MIN && shareOutOfOrder(days) <= 0.05;
   }
 
-  private static @Nullable LocalDate day(String date, DateOrder order) {
+  private static @Nullable LocalDate day(String date, DayMonthOrder order) {
     return DateText.days(date).get(order);
   }
 

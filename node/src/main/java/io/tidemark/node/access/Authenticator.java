@@ -1,11 +1,11 @@
 package io.tidemark.node.access;
 
-import io.tidemark.clock.Ticker;
 import io.tidemark.access.AccessKeyId;
 import io.tidemark.access.AccessMode;
 import io.tidemark.access.ApiKeyText;
 import io.tidemark.access.Grants;
 import io.tidemark.access.Principal;
+import io.tidemark.clock.Ticker;
 import io.tidemark.core.access.ApiKeyRecord;
 import io.tidemark.core.access.TenantRecord;
 import io.tidemark.core.value.ClusterSecret;
@@ -23,7 +23,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -149,8 +148,7 @@ final class Authenticator {
     }
     if (known == null
         || known.generation() != now.generation()
-        || (!known.caller().fault().isEmpty()
-            && known.invalidUntilNanos() - ticker.nanos() <= 0)) {
+        || (!known.caller().fault().isEmpty() && known.invalidUntilNanos() - ticker.nanos() <= 0)) {
       known = lookUp(text, false);
     }
     return known == null ? null : callerOf(credential, known, now);

@@ -1,7 +1,7 @@
 package io.tidemark.node.access;
 
-import io.tidemark.clock.Ticker;
 import io.tidemark.access.AccessMode;
+import io.tidemark.clock.Ticker;
 import io.tidemark.core.access.AccessCommand;
 import io.tidemark.core.access.AccessOutcome;
 import io.tidemark.core.access.TokenIssuerName;
@@ -22,7 +22,6 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ScheduledExecutorService;
-import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

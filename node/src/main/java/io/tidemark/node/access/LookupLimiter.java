@@ -1,7 +1,6 @@
 package io.tidemark.node.access;
 
 import io.tidemark.clock.Ticker;
-import java.util.function.LongSupplier;
 
 /**
  * Limits the rate of quorum reads for unknown credentials, so that a client that makes up secrets

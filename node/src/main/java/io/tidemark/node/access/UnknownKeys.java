@@ -1,7 +1,7 @@
 package io.tidemark.node.access;
 
-import io.tidemark.clock.Ticker;
 import io.tidemark.access.SecretHash;
+import io.tidemark.clock.Ticker;
 import io.tidemark.core.access.TokenIssuerName;
 import io.tidemark.core.access.TokenIssuerRecord;
 import io.tidemark.node.access.TokenVerifier.Verification.KeyPending;
@@ -15,7 +15,6 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;

@@ -12,7 +12,6 @@ import io.tidemark.node.service.request.RequestContext;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
-import java.util.function.LongSupplier;
 
 /** Gets, renews and ends the lease of this issuer process. Thread-safe. */
 public final class IssuerLease {

@@ -5,7 +5,6 @@ import io.tidemark.node.cluster.exchange.IssuerWatch;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
-import java.util.function.LongSupplier;
 
 /**
  * Moves an issuer that forwards requests to the leader, which saves each of them a round trip. The
@@ -17,7 +16,7 @@ final class LeaderPreference {
   static final long PAUSE_NANOS = TimeUnit.SECONDS.toNanos(30);
 
   private final Ticker ticker;
-  private final Function<Voters.Voter, CompletableFuture<IssuerWatch.Response>> probe;
+  private final Function<KnownVoters.Voter, CompletableFuture<IssuerWatch.Response>> probe;
   private volatile boolean forwarded;
   private long nextNanos;
 
@@ -25,7 +24,7 @@ final class LeaderPreference {
    * @param probe sends a watch that returns at once; must not block
    */
   LeaderPreference(
-      Ticker ticker, Function<Voters.Voter, CompletableFuture<IssuerWatch.Response>> probe) {
+      Ticker ticker, Function<KnownVoters.Voter, CompletableFuture<IssuerWatch.Response>> probe) {
     this.ticker = ticker;
     this.probe = probe;
     this.nextNanos = ticker.nanos();
@@ -37,7 +36,7 @@ final class LeaderPreference {
   }
 
   /** Completes with whether to move to the voter that the current one names as the leader. */
-  CompletableFuture<Boolean> shouldMoveTo(Voters.Voter leader) {
+  CompletableFuture<Boolean> shouldMoveTo(KnownVoters.Voter leader) {
     if (!takeTurn()) {
       return CompletableFuture.completedFuture(false);
     }

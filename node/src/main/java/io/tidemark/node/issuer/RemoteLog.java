@@ -25,7 +25,6 @@ import io.tidemark.node.support.failure.Causes;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -47,7 +46,7 @@ public final class RemoteLog implements ReplicatedLog {
   /** The voter gives up earlier than the issuer, so that its reason arrives. */
   private static final long VOTER_MILLIS_MAX = 1_200;
 
-  private final Voters voters;
+  private final KnownVoters voters;
   private final CachedState state;
   private final String processNonce;
   private final FaultHandler faults;
@@ -61,7 +60,7 @@ public final class RemoteLog implements ReplicatedLog {
    * @param processNonce the random secret of this process
    */
   public RemoteLog(
-      Voters voters,
+      KnownVoters voters,
       CachedState state,
       String processNonce,
       FaultHandler faults,
@@ -99,7 +98,7 @@ public final class RemoteLog implements ReplicatedLog {
 
   @Override
   public CompletableFuture<Submission> submit(Entry entry, long timeoutMillis) {
-    Voters.Voter voter = voters.current();
+    KnownVoters.Voter voter = voters.current();
     IssuerPropose.Request request =
         new IssuerPropose.Request(processNonce, EntryEncoding.encode(entry), timeoutMillis);
     return voters
@@ -147,7 +146,7 @@ public final class RemoteLog implements ReplicatedLog {
   }
 
   private ReadPoint poll() {
-    Voters.Voter voter = voters.current();
+    KnownVoters.Voter voter = voters.current();
     IssuerPoll.Response response = send(voter, state.appliedIndex() == IssuerPoll.FIRST);
     if (response.verdict() == IssuerPoll.Verdict.ACCESS_CHANGED) {
       response = send(voter, true);
@@ -163,7 +162,7 @@ public final class RemoteLog implements ReplicatedLog {
     return new ReadPoint.Unreachable("voter %s: %s".formatted(voter.name(), response.detail()));
   }
 
-  private IssuerPoll.Response send(Voters.Voter voter, boolean withAccess) {
+  private IssuerPoll.Response send(KnownVoters.Voter voter, boolean withAccess) {
     IssuerPoll.Request request =
         state.request(incarnation.value(), processNonce, withAccess, VOTER_MILLIS_MAX);
     return voters

@@ -22,7 +22,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
-import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -46,7 +45,7 @@ public final class VoterWatch implements Forwarding, Runnable {
   private static final Problem NO_VOTER =
       Problem.unavailable(Problem.Code.NO_QUORUM, "this issuer reaches no voter that is serving");
 
-  private final Voters voters;
+  private final KnownVoters voters;
   private final RemoteLog log;
   private final CachedState state;
   private final long requestMillisMax;
@@ -73,7 +72,7 @@ public final class VoterWatch implements Forwarding, Runnable {
   private volatile boolean draining;
 
   /** Every voter that has responded to a watch, and so may have requests. */
-  private final Map<NodeName, Voters.Voter> watched = new ConcurrentHashMap<>();
+  private final Map<NodeName, KnownVoters.Voter> watched = new ConcurrentHashMap<>();
 
   /** The voters that were probed within the last second. */
   private final Set<NodeName> probed = ConcurrentHashMap.newKeySet();
@@ -84,10 +83,10 @@ public final class VoterWatch implements Forwarding, Runnable {
   /** The watch in flight, which is abandoned when its voter is reported to have failed. */
   private volatile CompletableFuture<IssuerWatch.Response> running = new CompletableFuture<>();
 
-  private record Chosen(Voters.Voter voter, Target target) {}
+  private record Chosen(KnownVoters.Voter voter, Target target) {}
 
   public VoterWatch(
-      Voters voters, RemoteLog log, CachedState state, long requestMillisMax, Ticker ticker) {
+      KnownVoters voters, RemoteLog log, CachedState state, long requestMillisMax, Ticker ticker) {
     this.voters = voters;
     this.log = log;
     this.state = state;
@@ -123,7 +122,7 @@ public final class VoterWatch implements Forwarding, Runnable {
 
   /** Returns whether all is well. */
   private boolean watchOnce() throws InterruptedException {
-    Voters.Voter voter = voters.current();
+    KnownVoters.Voter voter = voters.current();
     IssuerWatch.Response response = send(voter);
     String leader = response == null ? null : response.leader();
     log.observeLeader(leader == null ? null : new NodeName(leader));
@@ -151,7 +150,7 @@ public final class VoterWatch implements Forwarding, Runnable {
     return current;
   }
 
-  private void considerLeader(Voters.Voter leader) {
+  private void considerLeader(KnownVoters.Voter leader) {
     var _ =
         preference
             .shouldMoveTo(leader)
@@ -164,7 +163,7 @@ public final class VoterWatch implements Forwarding, Runnable {
   }
 
   /** Resolves the address here, because the threads that forward requests must not block. */
-  private @Nullable Target target(Voters.Voter voter, IssuerWatch.@Nullable Http http) {
+  private @Nullable Target target(KnownVoters.Voter voter, IssuerWatch.@Nullable Http http) {
     if (http == null) {
       return null;
     }
@@ -184,7 +183,7 @@ public final class VoterWatch implements Forwarding, Runnable {
         new ForwardingKey(http.key()));
   }
 
-  private IssuerWatch.@Nullable Response send(Voters.Voter voter) throws InterruptedException {
+  private IssuerWatch.@Nullable Response send(KnownVoters.Voter voter) throws InterruptedException {
     Chosen last = chosen;
     long waitMillis = last != null && last.voter().equals(voter) ? WAIT_MILLIS : 0;
     running = watch(voter, waitMillis).copy();
@@ -202,7 +201,7 @@ public final class VoterWatch implements Forwarding, Runnable {
     }
   }
 
-  private CompletableFuture<IssuerWatch.Response> watch(Voters.Voter voter, long waitMillis) {
+  private CompletableFuture<IssuerWatch.Response> watch(KnownVoters.Voter voter, long waitMillis) {
     IssuerWatch.Request request =
         new IssuerWatch.Request(
             log.incarnation().value(),
@@ -215,7 +214,7 @@ public final class VoterWatch implements Forwarding, Runnable {
   }
 
   /** Finds out in the background whether a voter responds, at most once a second. */
-  private void probe(Voters.Voter voter) {
+  private void probe(KnownVoters.Voter voter) {
     NodeName name = voter.name();
     if (!probed.add(name)) {
       return;
@@ -227,7 +226,7 @@ public final class VoterWatch implements Forwarding, Runnable {
             .handle((_, thrown) -> thrown == null ? silent.remove(name) : silent.add(name));
   }
 
-  private CompletableFuture<IssuerWatch.Response> watchInBackground(Voters.Voter voter) {
+  private CompletableFuture<IssuerWatch.Response> watchInBackground(KnownVoters.Voter voter) {
     return CompletableFuture.completedFuture(voter)
         .thenComposeAsync(to -> watch(to, 0), Thread::startVirtualThread);
   }
@@ -237,7 +236,7 @@ public final class VoterWatch implements Forwarding, Runnable {
     waiting.forEach(request -> request.complete(Result.of(next.target())));
   }
 
-  private void leave(Voters.Voter voter) {
+  private void leave(KnownVoters.Voter voter) {
     voters.avoid(voter);
     chosen = null;
   }
@@ -269,7 +268,7 @@ public final class VoterWatch implements Forwarding, Runnable {
 
   @Override
   public boolean isSilent(Target target) {
-    Voters.Voter voter = watched.get(target.name());
+    KnownVoters.Voter voter = watched.get(target.name());
     if (voter != null && !voter.equals(voters.current())) {
       probe(voter);
     }

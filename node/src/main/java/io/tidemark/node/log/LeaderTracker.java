@@ -1,8 +1,8 @@
 package io.tidemark.node.log;
 
+import io.tidemark.clock.Ticker;
 import io.tidemark.node.config.Limit;
 import io.tidemark.node.config.NodeLimits;
-import io.tidemark.clock.Ticker;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 

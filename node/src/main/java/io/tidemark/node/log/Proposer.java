@@ -1,5 +1,6 @@
 package io.tidemark.node.log;
 
+import io.tidemark.clock.Ticker;
 import io.tidemark.core.archive.ArchiveRules;
 import io.tidemark.core.command.Command;
 import io.tidemark.core.command.Entry;
@@ -19,7 +20,6 @@ import io.tidemark.node.config.NodeLimits;
 import io.tidemark.node.log.Submission.Committed;
 import io.tidemark.node.service.request.RequestContext;
 import io.tidemark.node.service.request.Shares;
-import io.tidemark.clock.Ticker;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;

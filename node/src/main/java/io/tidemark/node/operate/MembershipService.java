@@ -8,7 +8,6 @@ import io.tidemark.node.log.ReplicatedLog;
 import io.tidemark.node.service.request.Problem.Code;
 import io.tidemark.node.service.request.ProblemException;
 import java.util.concurrent.TimeUnit;
-import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -30,10 +29,7 @@ public final class MembershipService {
   private final Ticker ticker;
 
   public MembershipService(
-      MembershipChanger roster,
-      ReplicatedLog log,
-      LeaderTracker leaderTracker,
-      Ticker ticker) {
+      MembershipChanger roster, ReplicatedLog log, LeaderTracker leaderTracker, Ticker ticker) {
     this.roster = roster;
     this.log = log;
     this.leaderTracker = leaderTracker;

@@ -6,7 +6,6 @@ import io.tidemark.node.access.quota.DailyQuota;
 import io.tidemark.node.service.request.Problem;
 import java.time.InstantSource;
 import java.util.function.Function;
-import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 

@@ -15,8 +15,8 @@ import org.junit.jupiter.api.Test;
 
 final class LeaderPreferenceTest {
 
-  private static final Voters.Voter LEADER =
-      new Voters.Voter(new NodeName("n2"), new HostPort("127.0.0.1", 1));
+  private static final KnownVoters.Voter LEADER =
+      new KnownVoters.Voter(new NodeName("n2"), new HostPort("127.0.0.1", 1));
   private static final Http HTTP = new Http("127.0.0.1:2", List.of(), "");
 
   private long nanos;

@@ -124,8 +124,7 @@ final class ClientCommandsTest {
     await().until(() -> queued.isDone() || thread.getState() == Thread.State.WAITING);
 
     // This wait begins later and is longer, so the queued command's time has passed when it ends.
-    var expired =
-        TestingNode.later(() -> trackerWithTimeout(100).await(sent, node.ticker.nanos()));
+    var expired = TestingNode.later(() -> trackerWithTimeout(100).await(sent, node.ticker.nanos()));
     assertInstanceOf(Proposal.Unknown.class, TestingNode.get(expired));
     assertFalse(queued.isDone());
     node.log.always(FakeLog.Fate.COMMIT);

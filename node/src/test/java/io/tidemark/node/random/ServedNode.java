@@ -1,5 +1,6 @@
 package io.tidemark.node.random;
 
+import io.tidemark.clock.Ticker;
 import io.tidemark.core.command.Envelope;
 import io.tidemark.core.command.Outcome;
 import io.tidemark.core.line.LineKey;
@@ -71,7 +72,6 @@ import io.tidemark.node.service.IssuedIds;
 import io.tidemark.node.service.request.LoadControl;
 import io.tidemark.node.service.request.Problem;
 import io.tidemark.node.service.request.Result;
-import io.tidemark.clock.Ticker;
 import io.tidemark.node.support.schedule.TestingScheduler;
 import io.tidemark.node.tenant.TenantService;
 import io.tidemark.replica.apply.Trial;

@@ -16,7 +16,6 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.function.LongSupplier;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -84,10 +83,7 @@ public final class CheckpointReceiver implements AutoCloseable {
    * @param deleteUnused deletes the files that are no longer retained, in the background
    */
   public CheckpointReceiver(
-      CheckpointStorage storage,
-      Runnable deleteUnused,
-      TransferEvents events,
-      Ticker ticker) {
+      CheckpointStorage storage, Runnable deleteUnused, TransferEvents events, Ticker ticker) {
     this.storage = storage;
     this.deleteUnused = deleteUnused;
     this.events = events;
@@ -149,9 +145,7 @@ public final class CheckpointReceiver implements AutoCloseable {
    * download outlasts any outage of the leader.
    */
   public synchronized void discardIfIdle() {
-    if (!retained.isEmpty()
-        && ticker.nanos() - offeredNanos > IDLE_NANOS_MAX
-        && !isWorking()) {
+    if (!retained.isEmpty() && ticker.nanos() - offeredNanos > IDLE_NANOS_MAX && !isWorking()) {
       discard();
     }
   }

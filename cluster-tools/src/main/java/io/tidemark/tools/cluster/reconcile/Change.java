@@ -1,7 +1,7 @@
 package io.tidemark.tools.cluster.reconcile;
 
 /**
- * One step towards a {@link Target}.
+ * One step towards a {@link WantedVoters}.
  *
  * @param address the node's Raft address
  */

@@ -27,7 +27,7 @@ record Plan(List<Change> candidates, List<String> obstacles) {
     obstacles = List.copyOf(obstacles);
   }
 
-  static Plan of(Target target, Roster roster) {
+  static Plan of(WantedVoters target, Roster roster) {
     String joining = roster.joining();
     if (joining != null) {
       return new Plan(List.of(), List.of(joining + " is catching up"));
@@ -39,20 +39,20 @@ record Plan(List<Change> candidates, List<String> obstacles) {
     changes.sort(Comparator.comparing(Change::action));
     boolean complete = changes.isEmpty() && obstacles.isEmpty();
     boolean needsRoom =
-        roster.voters().size() >= Target.VOTERS_MAX
+        roster.voters().size() >= WantedVoters.VOTERS_MAX
             && changes.removeIf(change -> change.action() != Change.Action.REMOVE_EMPTY);
     if (target.removes() && (complete || needsRoom)) {
       unlisted(target, roster, changes, obstacles);
     } else if (needsRoom) {
       obstacles.add(
           "the cluster has %d voters, which is the limit; remove one first"
-              .formatted(Target.VOTERS_MAX));
+              .formatted(WantedVoters.VOTERS_MAX));
     }
     return new Plan(changes, obstacles);
   }
 
   /** Returns all changes up to the target or the first obstacle, assuming that each succeeds. */
-  static Plan forecast(Target target, Roster roster) {
+  static Plan forecast(WantedVoters target, Roster roster) {
     List<Change> changes = new ArrayList<>();
     Roster next = roster;
     Plan plan = of(target, next);
@@ -88,7 +88,7 @@ record Plan(List<Change> candidates, List<String> obstacles) {
 
   /** Plans the removal of one voter: one that is down if possible, which costs no redundancy. */
   private static void unlisted(
-      Target target, Roster roster, List<Change> changes, List<String> obstacles) {
+      WantedVoters target, Roster roster, List<Change> changes, List<String> obstacles) {
     Roster.Entry leaving =
         roster.voters().stream()
             .filter(voter -> !target.lists(voter.name()))

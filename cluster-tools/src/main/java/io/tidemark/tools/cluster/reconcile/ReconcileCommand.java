@@ -67,7 +67,7 @@ public final class ReconcileCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws InterruptedException {
-    Target target = target();
+    WantedVoters target = target();
     Duration limit = timeout();
     if (watch && dryRun) {
       throw new ParameterException(spec.commandLine(), "give only one of --watch and --dry-run");
@@ -82,35 +82,35 @@ public final class ReconcileCommand implements Callable<Integer> {
       return ExitCode.OK.code();
     }
     return reconciler.run(target, limit, progress -> print(progress, target))
-            instanceof Progress.Waiting waiting
+            instanceof StepResult.Waiting waiting
         ? fail(waiting)
         : ExitCode.OK.code();
   }
 
-  private int fail(Progress.Waiting waiting) {
+  private int fail(StepResult.Waiting waiting) {
     return CommandOutput.fail(spec, Failure.of(waiting.exitCode(), "gave up: " + waiting.reason()));
   }
 
-  private int print(Plan forecast, Target target) {
+  private int print(Plan forecast, WantedVoters target) {
     if (forecast.isReached()) {
-      print(new Progress.Reached(), target);
+      print(new StepResult.Reached(), target);
     }
     forecast.candidates().forEach(change -> print("planned", change, change.text()));
     forecast.obstacles().forEach(obstacle -> print("waiting", null, obstacle));
     return ExitCode.OK.code();
   }
 
-  private void print(Progress progress, Target target) {
+  private void print(StepResult progress, WantedVoters target) {
     switch (progress) {
-      case Progress.Reached() ->
+      case StepResult.Reached() ->
           print(
               "reconciled",
               null,
               "the voters %s %s"
                   .formatted(
                       noRemove ? "include" : "are", String.join(", ", target.voters().keySet())));
-      case Progress.Changed(Change change) -> print("done", change, change.text());
-      case Progress.Waiting(_, String reason) -> print("waiting", null, reason);
+      case StepResult.Changed(Change change) -> print("done", change, change.text());
+      case StepResult.Waiting(_, String reason) -> print("waiting", null, reason);
     }
   }
 
@@ -125,9 +125,9 @@ public final class ReconcileCommand implements Callable<Integer> {
         client.output() == ClientOptions.Output.JSON ? ApiCall.json(line) : event + ": " + detail);
   }
 
-  private Target target() {
+  private WantedVoters target() {
     try {
-      return Target.parse(voters, !noRemove);
+      return WantedVoters.parse(voters, !noRemove);
     } catch (IllegalArgumentException e) {
       throw new ParameterException(spec.commandLine(), "--voters: " + e.getMessage(), e);
     }

@@ -17,13 +17,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes the voters of a cluster equal to a {@link Target}, as {@link Plan} decides. It needs the
- * role {@code operator}.
+ * Makes the voters of a cluster equal to a {@link WantedVoters}, as {@link Plan} decides. It needs
+ * the role {@code operator}.
  *
  * <p>It keeps no state between steps, and every change names the configuration that it was planned
  * for. So it can be killed at any time, and several can run with the same target.
@@ -51,23 +50,23 @@ public final class Reconciler {
    * @param listener receives each result that differs from the one before
    * @return the last result
    */
-  public Progress run(Target target, Duration timeout, Consumer<Progress> listener)
+  public StepResult run(WantedVoters target, Duration timeout, Consumer<StepResult> listener)
       throws InterruptedException {
     long begun = ticker.nanos();
-    Progress last = null;
+    StepResult last = null;
     while (true) {
       last = report(last, step(target), listener);
-      if (last instanceof Progress.Reached) {
+      if (last instanceof StepResult.Reached) {
         return last;
       }
       boolean late = ticker.nanos() - begun >= timeout.toNanos();
-      if (last instanceof Progress.Waiting waiting) {
+      if (last instanceof StepResult.Waiting waiting) {
         if (late || waiting.exitCode() == ExitCode.NOT_ALLOWED) {
           return last;
         }
         Thread.sleep(RETRY_PAUSE);
       } else if (late && !isReached(target)) {
-        return new Progress.Waiting(ExitCode.UNHEALTHY, "more changes are needed");
+        return new StepResult.Waiting(ExitCode.UNHEALTHY, "more changes are needed");
       }
     }
   }
@@ -78,30 +77,30 @@ public final class Reconciler {
    * @param target called before every step
    * @param listener receives each result that differs from the one before
    */
-  public void watch(Supplier<Target> target, Consumer<Progress> listener)
+  public void watch(Supplier<WantedVoters> target, Consumer<StepResult> listener)
       throws InterruptedException {
-    Progress last = null;
+    StepResult last = null;
     while (true) {
-      Progress before = last;
+      StepResult before = last;
       last = report(before, step(target.get()), listener);
-      if (!(last instanceof Progress.Changed) || last.equals(before)) {
+      if (!(last instanceof StepResult.Changed) || last.equals(before)) {
         Thread.sleep(WATCH_PAUSE);
       }
     }
   }
 
   /** Reads the members and makes at most one change. */
-  public Progress step(Target target) {
+  public StepResult step(WantedVoters target) {
     return withRoster(roster -> step(Plan.of(target, roster), roster), waiting -> waiting);
   }
 
-  private boolean isReached(Target target) {
+  private boolean isReached(WantedVoters target) {
     return withRoster(roster -> Plan.of(target, roster).isReached(), _ -> false);
   }
 
   /** Reads the members from the first endpoint whose node is in touch with a majority. */
-  <T> T withRoster(Function<Roster, T> found, Function<Progress.Waiting, T> missing) {
-    Progress.Waiting waiting = null;
+  <T> T withRoster(Function<Roster, T> found, Function<StepResult.Waiting, T> missing) {
+    StepResult.Waiting waiting = null;
     List<String> silent = new ArrayList<>();
     for (Endpoint endpoint : endpoints.get()) {
       ApiResult result = new ApiClient(List.of(endpoint)).call(ApiCall.get("/v1/cluster"));
@@ -113,42 +112,42 @@ public final class Reconciler {
           return found.apply(roster.get());
         }
         waiting =
-            new Progress.Waiting(
+            new StepResult.Waiting(
                 ExitCode.UNHEALTHY,
                 "no node reports a leader with a majority of the voters; start the voters");
       } else if (waiting == null) {
-        waiting = new Progress.Waiting(Failure.of(response).exitCode(), response.why());
+        waiting = new StepResult.Waiting(Failure.of(response).exitCode(), response.why());
       }
     }
     return missing.apply(
         waiting != null
             ? waiting
-            : new Progress.Waiting(
+            : new StepResult.Waiting(
                 ExitCode.UNREACHABLE, "no endpoint responds: " + String.join("; ", silent)));
   }
 
   /** A node that isn't running yet, or is refused, must not hold up the other candidates. */
-  private Progress step(Plan plan, Roster roster) {
+  private StepResult step(Plan plan, Roster roster) {
     if (plan.isReached()) {
-      return new Progress.Reached();
+      return new StepResult.Reached();
     }
     List<String> reasons = new ArrayList<>(plan.obstacles());
     for (Change change : plan.candidates()) {
       ApiResult result = send(change, roster);
       if (result instanceof ApiResult.Response response && response.succeeded()) {
         return response.status() == HttpURLConnection.HTTP_ACCEPTED
-            ? new Progress.Waiting(ExitCode.OUTCOME_UNKNOWN, "in progress: " + change.text())
-            : new Progress.Changed(change);
+            ? new StepResult.Waiting(ExitCode.OUTCOME_UNKNOWN, "in progress: " + change.text())
+            : new StepResult.Changed(change);
       }
       reasons.add("can't %s: %s".formatted(change.text(), result.why()));
       if (!(result instanceof ApiResult.Response response) || !Failure.nothingHappened(response)) {
-        return new Progress.Waiting(ExitCode.OUTCOME_UNKNOWN, reasons.getLast());
+        return new StepResult.Waiting(ExitCode.OUTCOME_UNKNOWN, reasons.getLast());
       }
       if (Failure.of(response).exitCode() == ExitCode.NOT_ALLOWED) {
-        return new Progress.Waiting(ExitCode.NOT_ALLOWED, reasons.getLast());
+        return new StepResult.Waiting(ExitCode.NOT_ALLOWED, reasons.getLast());
       }
     }
-    return new Progress.Waiting(ExitCode.UNHEALTHY, String.join(". ", reasons));
+    return new StepResult.Waiting(ExitCode.UNHEALTHY, String.join(". ", reasons));
   }
 
   private ApiResult send(Change change, Roster roster) {
@@ -180,8 +179,8 @@ public final class Reconciler {
     return new ApiClient(endpoints.get()).call(call);
   }
 
-  private static Progress report(
-      @Nullable Progress before, Progress now, Consumer<Progress> listener) {
+  private static StepResult report(
+      @Nullable StepResult before, StepResult now, Consumer<StepResult> listener) {
     if (!now.equals(before)) {
       listener.accept(now);
     }

@@ -68,7 +68,7 @@ final class PlanTest {
 
   @Test
   void withoutRemovalsOnlyListedNodesAreTouched() {
-    Target keeping = new Target(target("123").voters(), false);
+    WantedVoters keeping = new WantedVoters(target("123").voters(), false);
     assertEquals("REMOVE_EMPTY n3, ADD n3", forecast(keeping, roster(1, "1 2 3e 4 5e")));
   }
 
@@ -79,7 +79,8 @@ final class PlanTest {
 
   @Test
   void anotherAddressInTheListBlocksRemovals() {
-    Plan plan = Plan.of(Target.parse("n1=h1:7400,n2=elsewhere:7400", true), roster(1, "1 2e 3 4"));
+    Plan plan =
+        Plan.of(WantedVoters.parse("n1=h1:7400,n2=elsewhere:7400", true), roster(1, "1 2e 3 4"));
     assertEquals("", text(plan));
     assertTrue(plan.obstacles().getFirst().contains("tidemark member move n2 elsewhere:7400"));
   }
@@ -102,7 +103,7 @@ final class PlanTest {
       Roster roster = roster(1, members.toString());
       for (int set = 1; set < 1 << 5 && Roster.hasMajority(roster.voters()); set++) {
         int bits = set;
-        Target target =
+        WantedVoters target =
             target(
                 IntStream.rangeClosed(1, 5)
                     .filter(n -> ((bits >> (n - 1)) & 1) == 1)
@@ -113,7 +114,7 @@ final class PlanTest {
     }
   }
 
-  private static void assertSafe(Target target, Roster roster) {
+  private static void assertSafe(WantedVoters target, Roster roster) {
     for (Change change : Plan.of(target, roster).candidates()) {
       Supplier<String> where = () -> change + " in " + roster + " for " + target;
       assertTrue(Roster.hasMajority(roster.after(change).voters()), where);
@@ -130,7 +131,7 @@ final class PlanTest {
     assertEquals(forecast.obstacles().isEmpty(), voters.equals(target.voters().keySet()));
   }
 
-  private static String forecast(Target target, Roster roster) {
+  private static String forecast(WantedVoters target, Roster roster) {
     Plan plan = Plan.forecast(target, roster);
     assertEquals(List.of(), plan.obstacles());
     return text(plan);
@@ -142,8 +143,8 @@ final class PlanTest {
         .collect(Collectors.joining(", "));
   }
 
-  private static Target target(String digits) {
-    return Target.parse(
+  private static WantedVoters target(String digits) {
+    return WantedVoters.parse(
         digits
             .chars()
             .mapToObj(n -> "n%c=h%c:7400".formatted(n, n))

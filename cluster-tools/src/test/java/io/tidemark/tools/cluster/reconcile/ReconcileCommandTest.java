@@ -72,22 +72,22 @@ final class ReconcileCommandTest {
   @Test
   void aWatchOutlastsALostQuorumAndReportsEachStateOnce() {
     try (FakeNode node = FakeNode.answering(200, cluster(1)).first(NO_LEADER).first(NO_LEADER)) {
-      List<Progress> reported = new ArrayList<>();
+      List<StepResult> reported = new ArrayList<>();
       Reconciler reconciler =
           new Reconciler(() -> List.of(Endpoint.parse(node.url())), System::nanoTime);
       assertThrows(
           InterruptedException.class,
           () ->
               reconciler.watch(
-                  () -> Target.parse(ONE, true),
+                  () -> WantedVoters.parse(ONE, true),
                   progress -> {
                     reported.add(progress);
-                    if (progress instanceof Progress.Reached) {
+                    if (progress instanceof StepResult.Reached) {
                       Thread.currentThread().interrupt();
                     }
                   }));
       assertEquals(
-          List.of(Progress.Waiting.class, Progress.Reached.class),
+          List.of(StepResult.Waiting.class, StepResult.Reached.class),
           reported.stream().map(Object::getClass).toList());
     }
   }

@@ -1,7 +1,7 @@
 package io.tidemark.node.access.quota;
 
-import io.tidemark.clock.Ticker;
 import io.tidemark.access.AccessKeyId;
+import io.tidemark.clock.Ticker;
 import io.tidemark.core.access.ApiKeyRecord;
 import io.tidemark.core.access.TenantLimits;
 import io.tidemark.core.access.TenantRecord;
@@ -32,8 +32,7 @@ public final class Quotas {
    * @param shares reserves shares of a tenant's daily quota
    * @param replicatedMillis replicated time in Unix milliseconds
    */
-  public Quotas(
-      Function<TenantId, Shares> shares, LongSupplier replicatedMillis, Ticker ticker) {
+  public Quotas(Function<TenantId, Shares> shares, LongSupplier replicatedMillis, Ticker ticker) {
     this.shares = shares;
     this.replicatedMillis = replicatedMillis;
     this.ticker = ticker;

@@ -4,7 +4,6 @@ import io.tidemark.clock.Ticker;
 import io.tidemark.node.service.request.IdQuota;
 import io.tidemark.node.service.request.Problem;
 import io.tidemark.node.service.request.Result;
-import java.util.function.LongSupplier;
 
 /**
  * A token bucket that limits IDs per second on this node. A request may overdraw the bucket, and

@@ -33,9 +33,7 @@ record LocalRaft(
     AppliedWaits waits = new AppliedWaits();
     ArchiveFeed archive =
         new ArchiveFeed(
-            setup.config().archive() != null,
-            setup.ports().ticker(),
-            Thread::startVirtualThread);
+            setup.config().archive() != null, setup.ports().ticker(), Thread::startVirtualThread);
     MembershipWatch membership =
         new MembershipWatch(
             setup.directory(), setup.addresses(), setup.ports().faults(), setup.transport());

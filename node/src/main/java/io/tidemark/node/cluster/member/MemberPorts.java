@@ -8,7 +8,6 @@ import io.tidemark.node.cluster.start.SelfReport;
 import io.tidemark.replica.RaftEvents;
 import io.tidemark.replica.apply.AppliedListener;
 import io.tidemark.replica.live.StoreFactory;
-import java.util.function.LongSupplier;
 import java.util.random.RandomGenerator;
 
 /**

@@ -81,8 +81,7 @@ public final class MemberStart {
             () -> Instant.ofEpochMilli(ports.self().clockMillis()),
             ports.events()::peerMismatch);
     HeartbeatClocks clocks =
-        new HeartbeatClocks(
-            () -> Instant.ofEpochMilli(ports.self().clockMillis()), ports.ticker());
+        new HeartbeatClocks(() -> Instant.ofEpochMilli(ports.self().clockMillis()), ports.ticker());
     this.peerIdentity = new PeerIdentity(config.name(), clocks, ports.events()::peerMismatch);
     this.foreignCalls = new ForeignCalls(config.name(), config.peers(), ports.ticker());
     peerIdentity.onForeignCall(foreignCalls::record);

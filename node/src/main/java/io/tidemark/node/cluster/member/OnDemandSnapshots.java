@@ -8,7 +8,6 @@ import io.tidemark.node.support.failure.Causes;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.function.LongSupplier;
 
 /** Takes snapshots of this node's state on request, one at a time. Thread-safe; never blocks. */
 final class OnDemandSnapshots {

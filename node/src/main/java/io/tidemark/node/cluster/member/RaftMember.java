@@ -49,7 +49,6 @@ import java.time.InstantSource;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
-import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -171,7 +170,8 @@ public final class RaftMember implements LocalMember, AutoCloseable {
             setup.config().zones());
     Ticker ticker = setup.ports().ticker();
     VoterClocks clocks =
-        new VoterClocks(division.self(), survey::voterClocks, survey::heartbeatClocks, wall, ticker);
+        new VoterClocks(
+            division.self(), survey::voterClocks, survey::heartbeatClocks, wall, ticker);
     raft.exchange()
         .open(
             new MemberExchange.Running(

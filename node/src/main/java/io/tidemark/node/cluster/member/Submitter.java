@@ -12,7 +12,6 @@ import io.tidemark.replica.ratis.EntryRefusedException;
 import io.tidemark.replica.ratis.RepliesMessage;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import java.util.function.LongSupplier;
 import org.apache.ratis.protocol.Message;
 import org.apache.ratis.protocol.RaftClientReply;
 import org.apache.ratis.protocol.exceptions.LeaderNotReadyException;

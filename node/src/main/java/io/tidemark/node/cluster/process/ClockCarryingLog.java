@@ -9,7 +9,6 @@ import io.tidemark.node.log.Submission;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import java.util.function.LongSupplier;
 
 /**
  * Adds the voters' clocks and the lead of this node's clock to every entry, so that replicated time
@@ -25,8 +24,7 @@ public final class ClockCarryingLog implements LogWriter {
   private final Ticker ticker;
 
   /** Wraps the log that receives the entries. */
-  public ClockCarryingLog(
-      ReplicatedLog log, VoterClocks clocks, ClockJumps jumps, Ticker ticker) {
+  public ClockCarryingLog(ReplicatedLog log, VoterClocks clocks, ClockJumps jumps, Ticker ticker) {
     this.log = log;
     this.clocks = clocks;
     this.jumps = jumps;

@@ -1,7 +1,7 @@
 package io.tidemark.node.cluster.process;
 
-import io.tidemark.core.state.ClockLeadRecord;
 import io.tidemark.clock.Ticker;
+import io.tidemark.core.state.ClockLeadRecord;
 import java.time.InstantSource;
 import java.util.concurrent.TimeUnit;
 

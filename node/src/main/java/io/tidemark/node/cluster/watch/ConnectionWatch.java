@@ -5,7 +5,6 @@ import io.tidemark.core.value.NodeName;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.SortedMap;
-import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -65,8 +64,7 @@ public final class ConnectionWatch {
    * @param silenceMillisMax how long a peer may be silent before its connection is dropped
    * @param retryMillis the timeout of the first reconnect attempts
    */
-  public ConnectionWatch(
-      Raft raft, long silenceMillisMax, long retryMillis, Ticker ticker) {
+  public ConnectionWatch(Raft raft, long silenceMillisMax, long retryMillis, Ticker ticker) {
     this.raft = raft;
     this.silenceMillisMax = silenceMillisMax;
     this.retryMillis = retryMillis;

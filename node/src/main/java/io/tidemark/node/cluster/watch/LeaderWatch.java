@@ -2,7 +2,6 @@ package io.tidemark.node.cluster.watch;
 
 import io.tidemark.clock.Ticker;
 import io.tidemark.core.value.NodeName;
-import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 

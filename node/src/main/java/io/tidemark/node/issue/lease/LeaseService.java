@@ -29,7 +29,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.LongSummaryStatistics;
 import java.util.Optional;
-import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**

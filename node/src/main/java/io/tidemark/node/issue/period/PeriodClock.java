@@ -1,8 +1,8 @@
 package io.tidemark.node.issue.period;
 
+import io.tidemark.clock.Ticker;
 import io.tidemark.node.config.Limit;
 import io.tidemark.node.config.NodeLimits;
-import io.tidemark.clock.Ticker;
 import java.time.InstantSource;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;

@@ -48,7 +48,7 @@ public final class RangeGenerator implements IdGenerator {
   private final SequencePrinter printer;
   private final Demand demand;
   private final RangeSizing sizing;
-  private final WaitingRequests waiting = new WaitingRequests();
+  private final AwaitedValues waiting = new AwaitedValues();
   private final Replenishment replenishment;
   private final OpenLines lines;
   private volatile boolean dropped;
@@ -95,7 +95,7 @@ public final class RangeGenerator implements IdGenerator {
 
   @Override
   public Result<List<String>> issue(int count, long deadlineNanos) {
-    WaitingRequests.Request request = waiting.begin(count);
+    AwaitedValues.Request request = waiting.begin(count);
     try {
       return replenishment.await(() -> attempt(request, deadlineNanos), deadlineNanos);
     } finally {
@@ -161,7 +161,7 @@ public final class RangeGenerator implements IdGenerator {
 
   /** Issues, or fails if waiting can't help. Returns null if the request should keep waiting. */
   private @Nullable Result<List<String>> attempt(
-      WaitingRequests.Request request, long deadlineNanos) {
+      AwaitedValues.Request request, long deadlineNanos) {
     Problem unconfirmed = context.confirmation().await(deadlineNanos);
     if (unconfirmed != null) {
       return Result.failure(unconfirmed);
@@ -212,10 +212,10 @@ public final class RangeGenerator implements IdGenerator {
     }
     long now = context.ticker().nanos();
     OpenLine line = lines.current();
-    WaitingRequests.Balance balance = waiting.against(line.pool()::remaining);
+    AwaitedValues.Balance balance = waiting.against(line.pool()::remaining);
     OpenLine next = balance.missing() == 0 ? lines.soon() : null;
     if (next != null && !next.isRefused() && next.pool().remaining() == 0) {
-      long prepared = wanted(next, new WaitingRequests.Balance(0, 0, 0), now);
+      long prepared = wanted(next, new AwaitedValues.Balance(0, 0, 0), now);
       if (prepared > 0) {
         return reserve(next, 1, prepared, now);
       }
@@ -226,7 +226,7 @@ public final class RangeGenerator implements IdGenerator {
         : reserve(line, Math.clamp(balance.fewestMissing(), 1, wanted), wanted, now);
   }
 
-  private long wanted(OpenLine line, WaitingRequests.Balance balance, long nowNanos) {
+  private long wanted(OpenLine line, AwaitedValues.Balance balance, long nowNanos) {
     long left = left(line);
     return left == 0 ? 0 : sizing.wanted(balance, left, nowNanos);
   }

@@ -68,7 +68,7 @@ final class RangeSizing {
    *
    * @param left how many values are unreserved, as far as this node knows
    */
-  long wanted(WaitingRequests.Balance balance, long left, long nowNanos) {
+  long wanted(AwaitedValues.Balance balance, long left, long nowNanos) {
     if (balance.missing() > left) {
       // Not all requests can be served; leave the rest for other nodes.
       long fewest = balance.fewestMissing();

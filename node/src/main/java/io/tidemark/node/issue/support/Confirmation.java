@@ -1,7 +1,7 @@
 package io.tidemark.node.issue.support;
 
-import io.tidemark.node.service.request.Problem;
 import io.tidemark.clock.Ticker;
+import io.tidemark.node.service.request.Problem;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.LongFunction;

@@ -1,5 +1,6 @@
 package io.tidemark.node.issue.support;
 
+import io.tidemark.clock.Ticker;
 import io.tidemark.core.fault.FaultHandler;
 import io.tidemark.core.value.IncarnationNumber;
 import io.tidemark.layout.InstanceField;
@@ -10,7 +11,6 @@ import io.tidemark.node.log.DiskGuard;
 import io.tidemark.node.log.LeaderTracker;
 import io.tidemark.node.log.Proposer;
 import io.tidemark.node.log.TenantShares;
-import io.tidemark.clock.Ticker;
 import java.time.InstantSource;
 
 /**

@@ -1,8 +1,8 @@
 package io.tidemark.node.operate.meter;
 
-import io.tidemark.clock.Ticker;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
+import io.tidemark.clock.Ticker;
 import io.tidemark.node.operate.StateReport.Cause;
 import io.tidemark.node.operate.StateReport.Risk;
 import java.util.List;
@@ -10,7 +10,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Executor;
-import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 

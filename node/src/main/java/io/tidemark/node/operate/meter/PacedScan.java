@@ -3,7 +3,6 @@ package io.tidemark.node.operate.meter;
 import io.tidemark.clock.Ticker;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
-import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

@@ -1,9 +1,9 @@
 package io.tidemark.node.operate.meter;
 
-import io.tidemark.clock.Ticker;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.MultiGauge;
 import io.micrometer.core.instrument.Tags;
+import io.tidemark.clock.Ticker;
 import io.tidemark.node.operate.TenantReport;
 import io.tidemark.node.operate.TenantReport.KeyExpiry;
 import io.tidemark.node.operate.TenantReport.QuotaUse;
@@ -13,7 +13,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.function.Function;
-import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.Collectors;

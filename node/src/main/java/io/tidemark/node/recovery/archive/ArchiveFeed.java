@@ -1,8 +1,8 @@
 package io.tidemark.node.recovery.archive;
 
-import io.tidemark.clock.Ticker;
 import io.tidemark.archive.ArchivedEntry;
 import io.tidemark.archive.BaseRef;
+import io.tidemark.clock.Ticker;
 import io.tidemark.core.archive.ArchiveOutcome;
 import io.tidemark.core.archive.ArchiveRecord;
 import io.tidemark.core.command.Outcome;
@@ -22,7 +22,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
-import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;

@@ -73,7 +73,7 @@ final class ArchiveWriter implements Closeable {
   private final Leader leader;
   private final ObjectStore store;
   private final Backlog backlog;
-  private final Spool spool;
+  private final BacklogSpool spool;
   private final ReplyGate gate;
   private final BaseSchedule bases;
 
@@ -106,7 +106,7 @@ final class ArchiveWriter implements Closeable {
     this.leader = leader;
     this.store = store;
     this.backlog = backlog;
-    this.spool = new Spool(backlog, workspace);
+    this.spool = new BacklogSpool(backlog, workspace);
     this.gate = gate;
     this.bases = new BaseSchedule(leader);
   }

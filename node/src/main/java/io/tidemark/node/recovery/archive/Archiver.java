@@ -45,7 +45,7 @@ public final class Archiver implements ArchiveControl, AutoCloseable {
   private final @Nullable ArchiveLocation location;
   private final @Nullable String address;
   private final RecordedLocations locations;
-  private final @Nullable HistoryComparison comparison;
+  private final @Nullable ArchiveComparison comparison;
   private final BackupWorkspace workspace;
   private final InstantSource wall;
   private final RandomGenerator random;
@@ -78,7 +78,7 @@ public final class Archiver implements ArchiveControl, AutoCloseable {
         new ArchiveReader(
             keys, NodeFile.ARCHIVE_REPLAY.in(config.dataDir()), RestoreClock.ofMachine());
     this.comparison =
-        location == null ? null : new HistoryComparison(host, store, location, reader);
+        location == null ? null : new ArchiveComparison(host, store, location, reader);
     this.workspace = workspace;
     this.wall = wall;
     this.random = random;

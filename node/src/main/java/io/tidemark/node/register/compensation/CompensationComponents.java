@@ -1,8 +1,8 @@
 package io.tidemark.node.register.compensation;
 
-import io.tidemark.clock.Ticker;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
+import io.tidemark.clock.Ticker;
 import io.tidemark.core.compensation.CompensationRecord;
 import io.tidemark.core.compensation.CompensationTurn;
 import io.tidemark.core.value.NodeName;

@@ -1,7 +1,7 @@
 package io.tidemark.node.register.event;
 
-import io.tidemark.clock.Ticker;
 import io.tidemark.access.Permission;
+import io.tidemark.clock.Ticker;
 import io.tidemark.core.event.EventChain;
 import io.tidemark.core.event.EventCommand;
 import io.tidemark.core.event.EventOutcome;
@@ -22,7 +22,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.LongSupplier;
 
 /**
  * Serves the audit log as this node has applied it. {@link EventScope} decides which tenants'

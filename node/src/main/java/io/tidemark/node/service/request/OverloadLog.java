@@ -3,7 +3,6 @@ package io.tidemark.node.service.request;
 import io.tidemark.clock.Ticker;
 import java.time.Duration;
 import java.util.function.Consumer;
-import java.util.function.LongSupplier;
 
 /** Warns that a node sheds requests, at most once a minute. Thread-safe. */
 final class OverloadLog {

@@ -1,8 +1,8 @@
 package io.tidemark.node.service.request;
 
+import io.tidemark.clock.Ticker;
 import io.tidemark.node.service.request.Requester.Work;
 import io.tidemark.node.service.request.Turns.Turn;
-import io.tidemark.clock.Ticker;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;

@@ -11,7 +11,7 @@ final class RangeSizingTest {
   private final RangeSizing sizing = new RangeSizing(RULE, new Demand(0, 10_000));
 
   private long wanted(long missing, long fewestMissing, long left) {
-    return sizing.wanted(new WaitingRequests.Balance(missing, fewestMissing, 0), left, 0);
+    return sizing.wanted(new AwaitedValues.Balance(missing, fewestMissing, 0), left, 0);
   }
 
   @Test

@@ -250,7 +250,7 @@ final class ArchiveWriterTest {
     BackupWorkspace megabyteSpare =
         new BackupWorkspace(
             _ -> fail("no base is written"), work, _ -> work.toFile().getUsableSpace() - (1 << 20));
-    try (Spool spool = new Spool(leader.backlog, megabyteSpare)) {
+    try (BacklogSpool spool = new BacklogSpool(leader.backlog, megabyteSpare)) {
       for (int i = 0; i < 100; i++) {
         apply(40);
         spool.fill(10_000);

@@ -141,7 +141,7 @@ final class SimulatedLeader implements ArchiveWriter.Leader {
     feed.guard()
         .poll(
             author.term(),
-            new HistoryComparison(state::read, new NodeStore(location), location, reader),
+            new ArchiveComparison(state::read, new NodeStore(location), location, reader),
             Runnable::run);
     return feed.guard().refusal() == null || simulation.mutant == Mutant.GRANT_BEFORE_COMPARING;
   }

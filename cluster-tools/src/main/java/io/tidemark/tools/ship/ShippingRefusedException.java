@@ -1,10 +1,10 @@
 package io.tidemark.tools.ship;
 
 /** Shipping would leave the target incomplete, or mix clusters in it; retrying doesn't help. */
-final class RefusedException extends Exception {
+final class ShippingRefusedException extends Exception {
   private static final long serialVersionUID = 1L;
 
-  RefusedException(String message) {
+  ShippingRefusedException(String message) {
     super(message);
   }
 }

@@ -3,10 +3,9 @@ package io.tidemark.tools.ship;
 import io.tidemark.clock.Ticker;
 import java.time.Duration;
 import java.util.OptionalLong;
-import java.util.function.LongSupplier;
 
 /** The shipper's progress. The shipping thread writes it, and any thread may read it. */
-final class Progress {
+final class ShippingProgress {
 
   /** Well above the default timeouts of all targets. */
   static final Duration STEP_MAX = Duration.ofMinutes(15);
@@ -16,7 +15,7 @@ final class Progress {
   private volatile OptionalLong caughtUpNanos = OptionalLong.empty();
   private volatile OptionalLong lossNanos = OptionalLong.empty();
 
-  Progress(Ticker ticker) {
+  ShippingProgress(Ticker ticker) {
     this.ticker = ticker;
     this.stepNanos = ticker.nanos();
   }

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
 /** {@code MULTI} and {@code EXEC}: all commands run as one step, or none runs. */
-final class TransactionTest {
+final class QueuedCommandsTest {
 
   @AutoClose private final ObservedNode node = new ObservedNode();
   @AutoClose private final TestConnection redis = new TestConnection(node);
@@ -122,7 +122,7 @@ final class TransactionTest {
         INCR a => +QUEUED
         INCR b => -ERR a transaction is atomic for one key only.*transaction=False.*
         INCR a => +QUEUED
-        EXEC now => -EXECABORT Transaction discarded because of: ERR wrong number.*
+        EXEC now => -EXECABORT QueuedCommands discarded because of: ERR wrong number.*
         EXISTS a => :0
         """);
     assertEquals(0, node.issued.size());
@@ -131,10 +131,10 @@ final class TransactionTest {
   @Test
   void theQueueIsBounded() {
     String full = "a transaction holds at most";
-    assertTrue(exec(Collections.nCopies(Transaction.COMMANDS_MAX + 1, "INCR a")).contains(full));
+    assertTrue(exec(Collections.nCopies(QueuedCommands.COMMANDS_MAX + 1, "INCR a")).contains(full));
     assertTrue(exec(Collections.nCopies(3, "ECHO " + "x".repeat(60_000))).contains(full));
     assertEquals(0, node.issued.size());
-    assertTrue(exec(Collections.nCopies(Transaction.COMMANDS_MAX, "INCR a")).endsWith(":1024]"));
+    assertTrue(exec(Collections.nCopies(QueuedCommands.COMMANDS_MAX, "INCR a")).endsWith(":1024]"));
   }
 
   @Test

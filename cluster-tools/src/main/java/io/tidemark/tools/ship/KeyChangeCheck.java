@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * Prevents a change of API key from silently leaving gaps in a target. A cursor also advances past
  * events that its key can't read, so it is valid only for the scope it was written with.
  */
-final class ScopeCheck {
+final class KeyChangeCheck {
 
   private final ClientOptions client;
   private final String accepted;
@@ -26,7 +26,7 @@ final class ScopeCheck {
    *
    * @param accepted the scope that the user accepts despite gaps; empty for none
    */
-  ScopeCheck(ClientOptions client, String accepted, Consumer<String> log) {
+  KeyChangeCheck(ClientOptions client, String accepted, Consumer<String> log) {
     this.client = client;
     this.accepted = accepted;
     this.log = log;
@@ -40,7 +40,7 @@ final class ScopeCheck {
    * @return whether the cursor was moved back, so that the page must be discarded
    */
   boolean rewinds(Target target, String cursor, String scope, long next)
-      throws IOException, RefusedException {
+      throws IOException, ShippingRefusedException {
     if (!scope.equals(stated)) {
       log.accept(FeedScope.describe(scope));
       stated = scope;
@@ -58,7 +58,7 @@ final class ScopeCheck {
         }
         requireComplete(target, cursor, next);
       } else if (!recorded.isEmpty()) {
-        throw new RefusedException(
+        throw new ShippingRefusedException(
             "%s, but this key has scope %s, so events would be left out. Use a key with scope %s, ship to a new target, or continue anyway with --accept-scope %s"
                 .formatted(history(recorded), scope, recorded, scope));
       }
@@ -72,7 +72,7 @@ final class ScopeCheck {
    * added in order.
    */
   private void requireComplete(Target target, String cursor, long next)
-      throws IOException, RefusedException {
+      throws IOException, ShippingRefusedException {
     String recorded = target.scope();
     Optional<Inventory> inventory =
         recorded.isEmpty() ? target.inventory(cursor) : Optional.empty();
@@ -92,7 +92,7 @@ final class ScopeCheck {
               .formatted(history(recorded), missing));
       return;
     }
-    throw new RefusedException(
+    throw new ShippingRefusedException(
         "%s, and lacks %d earlier events, which can't be added in order. Ship to a new target, which gets all events that the cluster keeps, or continue without them with --accept-scope cluster"
             .formatted(history(recorded), missing));
   }

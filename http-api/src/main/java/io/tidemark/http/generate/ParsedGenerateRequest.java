@@ -33,13 +33,15 @@ import org.jspecify.annotations.Nullable;
  * @param counted whether a count was given, even a count of 1
  * @param plain whether to return the IDs as lines of text
  */
-record GenerateRequest(IssueRequest request, boolean counted, boolean plain) {
+record ParsedGenerateRequest(IssueRequest request, boolean counted, boolean plain) {
 
   private static final IssueRequest DEFAULT =
       new IssueRequest(RequestContexts.ANYONE, new Source.OfNamespace(NamespaceName.DEFAULT), 1);
 
-  private static final GenerateRequest EMPTY = new GenerateRequest(DEFAULT, false, false);
-  private static final GenerateRequest EMPTY_PLAIN = new GenerateRequest(DEFAULT, false, true);
+  private static final ParsedGenerateRequest EMPTY =
+      new ParsedGenerateRequest(DEFAULT, false, false);
+  private static final ParsedGenerateRequest EMPTY_PLAIN =
+      new ParsedGenerateRequest(DEFAULT, false, true);
 
   private static final String TENANT = "tenant";
 
@@ -63,7 +65,7 @@ record GenerateRequest(IssueRequest request, boolean counted, boolean plain) {
   }
 
   /** Returns the request that an empty body stands for. */
-  static GenerateRequest empty(RequestContext context, boolean plain) {
+  static ParsedGenerateRequest empty(RequestContext context, boolean plain) {
     return (plain ? EMPTY_PLAIN : EMPTY).withContext(context);
   }
 
@@ -72,7 +74,8 @@ record GenerateRequest(IssueRequest request, boolean counted, boolean plain) {
    *
    * @param query still URL-encoded; empty if there is none
    */
-  static GenerateRequest read(RequestContext context, String query, byte[] body, boolean plain) {
+  static ParsedGenerateRequest read(
+      RequestContext context, String query, byte[] body, boolean plain) {
     JsonFields fields = Requests.fields(body);
     if (!query.isEmpty()) {
       addParameters(fields, query, body);
@@ -98,7 +101,7 @@ record GenerateRequest(IssueRequest request, boolean counted, boolean plain) {
     NamespaceName name = namespace.orElse(NamespaceName.DEFAULT);
     DocumentId target = DocumentChecks.corrected(corrects, correctsNamespace, name);
     Source source = kind.isPresent() ? new Source.OfKind(kind.get()) : new Source.OfNamespace(name);
-    return new GenerateRequest(
+    return new ParsedGenerateRequest(
         new IssueRequest(context, source, (int) count.orElse(1), date, ref, series, target),
         count.isPresent(),
         plain);
@@ -125,8 +128,8 @@ record GenerateRequest(IssueRequest request, boolean counted, boolean plain) {
   }
 
   /** Returns a copy with the given idempotency key. */
-  GenerateRequest withIdempotency(Idempotency name) {
-    return new GenerateRequest(request.withIdempotency(name), counted, plain);
+  ParsedGenerateRequest withIdempotency(Idempotency name) {
+    return new ParsedGenerateRequest(request.withIdempotency(name), counted, plain);
   }
 
   /** Returns the tenant named in the query, or null if there is none. */
@@ -142,8 +145,8 @@ record GenerateRequest(IssueRequest request, boolean counted, boolean plain) {
   }
 
   /** Returns a copy with another caller. */
-  GenerateRequest withContext(RequestContext context) {
-    return new GenerateRequest(request.withContext(context), counted, plain);
+  ParsedGenerateRequest withContext(RequestContext context) {
+    return new ParsedGenerateRequest(request.withContext(context), counted, plain);
   }
 
   /** Parses the document date, or returns null if there is none. */

@@ -21,8 +21,8 @@ import org.slf4j.LoggerFactory;
  * Looks in the archive for IDs that the cluster's state doesn't know of. Used by one thread at a
  * time.
  */
-final class HistoryComparison implements RollbackGuard.Comparison {
-  private static final Logger LOG = LoggerFactory.getLogger(HistoryComparison.class);
+final class ArchiveComparison implements RollbackGuard.Comparison {
+  private static final Logger LOG = LoggerFactory.getLogger(ArchiveComparison.class);
 
   private final StateReader state;
   private final NodeStore store;
@@ -35,7 +35,7 @@ final class HistoryComparison implements RollbackGuard.Comparison {
   /** The result of the replay, which is too expensive to repeat. */
   private RollbackGuard.@Nullable Comparison replayed;
 
-  HistoryComparison(
+  ArchiveComparison(
       StateReader state, NodeStore store, ArchiveLocation location, ArchiveReader reader) {
     this.state = state;
     this.store = store;

@@ -17,7 +17,7 @@ import java.util.Optional;
  *       without them. That holds even if a hook is skipped.
  * </ol>
  */
-record ClusterRecord(Release release, ObjectNode object) {
+record ClusterConfigMap(Release release, ObjectNode object) {
   /** Empty pods only join this cluster. */
   static final String CLUSTER_ID = "cluster-id";
 
@@ -38,14 +38,14 @@ record ClusterRecord(Release release, ObjectNode object) {
 
   static final int FOUNDERS_MAX = 3;
 
-  static Optional<ClusterRecord> find(Release release) throws IOException, InterruptedException {
+  static Optional<ClusterConfigMap> find(Release release) throws IOException, InterruptedException {
     return release
         .api()
         .get("configmaps", release.name() + "-cluster")
-        .map(object -> new ClusterRecord(release, object));
+        .map(object -> new ClusterConfigMap(release, object));
   }
 
-  static ClusterRecord read(Release release) throws IOException, InterruptedException {
+  static ClusterConfigMap read(Release release) throws IOException, InterruptedException {
     return find(release)
         .orElseThrow(
             () ->
@@ -58,16 +58,16 @@ record ClusterRecord(Release release, ObjectNode object) {
     return object.path("data").path(key).asText();
   }
 
-  ClusterRecord with(String key, Object value) {
+  ClusterConfigMap with(String key, Object value) {
     ObjectNode copy = object.deepCopy();
     copy.withObjectProperty("data").put(key, value.toString());
-    return new ClusterRecord(release, copy);
+    return new ClusterConfigMap(release, copy);
   }
 
-  ClusterRecord without(String... keys) {
+  ClusterConfigMap without(String... keys) {
     ObjectNode copy = object.deepCopy();
     copy.withObjectProperty("data").remove(List.of(keys));
-    return new ClusterRecord(release, copy);
+    return new ClusterConfigMap(release, copy);
   }
 
   /** Returns whether a restore was ordered, and has not finished. */
@@ -76,7 +76,7 @@ record ClusterRecord(Release release, ObjectNode object) {
   }
 
   /** Returns the record of a finished restore, with which the voters can start. */
-  ClusterRecord restoredAs(String clusterId) {
+  ClusterConfigMap restoredAs(String clusterId) {
     return with(CLUSTER_ID, clusterId)
         .with(PEERS, get(PEERS_AFTER_RESTORE))
         .without(PEERS_AFTER_RESTORE, RESTORE_BEGUN);

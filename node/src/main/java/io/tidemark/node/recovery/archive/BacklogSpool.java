@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * a busy cluster could outrun every base of a large state. The entries are encrypted as they are in
  * the log. Not thread-safe.
  */
-final class Spool implements Closeable {
+final class BacklogSpool implements Closeable {
   private record Batch(long firstIndex, long lastIndex, long offset, int length) {}
 
   private final Backlog backlog;
@@ -27,7 +27,7 @@ final class Spool implements Closeable {
   private final ArrayDeque<Batch> batches = new ArrayDeque<>();
   private @Nullable RandomAccessFile file;
 
-  Spool(Backlog backlog, BackupWorkspace workspace) {
+  BacklogSpool(Backlog backlog, BackupWorkspace workspace) {
     this.backlog = backlog;
     this.workspace = workspace;
   }

@@ -1,7 +1,7 @@
 package io.tidemark.tools.certs;
 
 /** A certificate command was refused and changed nothing. */
-final class RefusedException extends Exception {
+final class CertificateRefusedException extends Exception {
 
   private static final long serialVersionUID = 1;
 
@@ -16,7 +16,7 @@ final class RefusedException extends Exception {
   /**
    * @param message names the file and how to fix the problem
    */
-  RefusedException(int exitCode, String message) {
+  CertificateRefusedException(int exitCode, String message) {
     super(message);
     this.exitCode = exitCode;
   }

@@ -3,10 +3,10 @@ package io.tidemark.tools.kubernetes;
 /**
  * A step would endanger the cluster's data. Repeating it doesn't help; the message says what does.
  */
-final class RefusedException extends Exception {
+final class UnsafeStepException extends Exception {
   private static final long serialVersionUID = 1L;
 
-  RefusedException(String message) {
+  UnsafeStepException(String message) {
     super(message);
   }
 }

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * RedisKeyCommands} can do with one reservation, so everything else is refused before anything
  * runs.
  */
-final class Transaction {
+final class QueuedCommands {
 
   static final int COMMANDS_MAX = 1_024;
 
@@ -39,7 +39,7 @@ final class Transaction {
   /**
    * @param watching whether the connection has sent {@code WATCH}
    */
-  Transaction(boolean watching) {
+  QueuedCommands(boolean watching) {
     this.watching = watching;
   }
 

@@ -21,14 +21,13 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
-import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The voters that an issuer knows, and the one that it currently uses. It starts with a random one,
  * and moves to the next whenever a call fails; see also {@link LeaderPreference}. Thread-safe.
  */
-public final class Voters implements AutoCloseable {
+public final class KnownVoters implements AutoCloseable {
   private final List<Voter> configured;
   private final PeerIdentity identity;
   private final ExchangeClient client;
@@ -42,7 +41,7 @@ public final class Voters implements AutoCloseable {
   /** A voter's name and Raft address. */
   record Voter(NodeName name, HostPort address) {}
 
-  public Voters(
+  public KnownVoters(
       IssuerConfig config, PeerTransport transport, FaultHandler faults, Ticker ticker) {
     this.configured =
         config.peers().entrySet().stream()

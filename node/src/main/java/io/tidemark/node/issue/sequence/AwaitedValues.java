@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Thread-safe. Serving a request and removing it is one atomic step; otherwise its values could
  * be reserved a second time.
  */
-final class WaitingRequests {
+final class AwaitedValues {
 
   private final TreeMap<Integer, Integer> requestsByCount = new TreeMap<>();
   private long total;
@@ -44,7 +44,7 @@ final class WaitingRequests {
      * @param taking takes the requested values, or returns null
      */
     <T> @Nullable T serve(Supplier<@Nullable T> taking) {
-      synchronized (WaitingRequests.this) {
+      synchronized (AwaitedValues.this) {
         T taken = taking.get();
         if (taken != null) {
           end();
@@ -55,7 +55,7 @@ final class WaitingRequests {
 
     /** Removes the request from the counts. */
     void end() {
-      synchronized (WaitingRequests.this) {
+      synchronized (AwaitedValues.this) {
         if (waits) {
           waits = false;
           total -= count;

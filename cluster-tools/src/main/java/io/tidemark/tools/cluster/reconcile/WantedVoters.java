@@ -13,14 +13,14 @@ import java.util.TreeMap;
  * @param voters their Raft addresses by name
  * @param removes whether other voters are removed
  */
-public record Target(SortedMap<String, String> voters, boolean removes) {
+public record WantedVoters(SortedMap<String, String> voters, boolean removes) {
 
   static final int VOTERS_MAX = 7;
 
   /**
    * @throws IllegalArgumentException if there are no voters or too many, or two share an address
    */
-  public Target {
+  public WantedVoters {
     voters = Collections.unmodifiableSortedMap(new TreeMap<>(voters));
     if (voters.isEmpty() || voters.size() > VOTERS_MAX) {
       throw new IllegalArgumentException(
@@ -36,7 +36,7 @@ public record Target(SortedMap<String, String> voters, boolean removes) {
    *
    * @throws IllegalArgumentException if the text is not a valid list of voters
    */
-  public static Target parse(String text, boolean removes) {
+  public static WantedVoters parse(String text, boolean removes) {
     SortedMap<String, String> voters = new TreeMap<>();
     for (String part : text.split(",", -1)) {
       int equals = part.indexOf('=');
@@ -55,7 +55,7 @@ public record Target(SortedMap<String, String> voters, boolean removes) {
         throw new IllegalArgumentException("'%s' is named twice".formatted(name));
       }
     }
-    return new Target(voters, removes);
+    return new WantedVoters(voters, removes);
   }
 
   boolean lists(String name) {
