@@ -177,6 +177,39 @@ public final class MemberStart {
     }
     PeerProgressStore progressStore = PeerProgressStore.open(directory.peerProgress());
 
+    announce(move, clusterMove, directory, progressStore, exchange, client);
+    if (existing.filter(known -> known.phase() == Identity.Phase.RESTORED).isPresent()) {
+      RootKey rootKey = rootKeyAfterRestore();
+      directory.update(known -> known.withRootKey(rootKey));
+    }
+    new FirstStart(config, directory, client, guard, progress, () -> randomUuid().toString())
+        .run(exchange, MasterKeyCheck.ids(ports.masterKeys()));
+    Identity identity = directory.identity().orElseThrow();
+    peerIdentity.setCluster(identity.clusterId());
+    RaftStorageFiles files = requireStorage(directory, identity, existing.isPresent());
+    // Forming, joining and moving may have replaced the storage since the keys were checked.
+    boolean untouched =
+        move == Move.NONE
+            && existing.filter(known -> known.phase() == Identity.Phase.FORMED).isPresent();
+    StoredLog log = untouched && checkedLog != null ? checkedLog : files.readLog();
+    NewerBackupCheck.require(config, identity, files.lastIndex(log));
+    log = checkWithPeers(identity, directory, files, log, exchange, client);
+    recordCluster(identity);
+    directory.update(known -> known.withProcess(randomUuid().toString()));
+    repair(log, files, directory);
+    return new MemberSetup(
+        config, ports, directory, progressStore, addresses, transport, peerIdentity, guard);
+  }
+
+  /** Shows the directory to peers, and settles any move of this node or its cluster with them. */
+  private void announce(
+      Move move,
+      ClusterMove clusterMove,
+      DataDirectory directory,
+      PeerProgressStore progressStore,
+      StartExchange exchange,
+      ExchangeClient client)
+      throws IOException, StartRefusedException, InterruptedException {
     if (move != Move.NONE) {
       requireNoDuplicate(directory.identity().orElseThrow(), exchange, client);
     }
@@ -199,16 +232,13 @@ public final class MemberStart {
       clusterMove.agree(exchange);
     }
     clusterMove.awaitConfirmation();
-    if (existing.filter(known -> known.phase() == Identity.Phase.RESTORED).isPresent()) {
-      RootKey rootKey = rootKeyAfterRestore();
-      directory.update(known -> known.withRootKey(rootKey));
-    }
-    new FirstStart(config, directory, client, guard, progress, () -> randomUuid().toString())
-        .run(exchange, MasterKeyCheck.ids(ports.masterKeys()));
-    Identity identity = directory.identity().orElseThrow();
-    peerIdentity.setCluster(identity.clusterId());
+  }
+
+  private RaftStorageFiles requireStorage(
+      DataDirectory directory, Identity identity, boolean startedBefore)
+      throws IOException, StartRefusedException {
     RaftStorageFiles files = storageOf(directory, identity);
-    if (existing.isPresent()
+    if (startedBefore
         && identity.phase() == Identity.Phase.JOINING
         && identity.processNonce().isEmpty()) {
       // Raft has not run since the admission, so any log is from before a move.
@@ -220,12 +250,22 @@ public final class MemberStart {
           "node %s is a member of cluster %s, but %s has no Raft storage of it; restore the directory, or remove the node from the cluster and re-add it as a new peer with an empty one"
               .formatted(config.name(), identity.clusterId(), directory.raft()));
     }
-    // Forming, joining and moving may have replaced the storage since the keys were checked.
-    boolean untouched =
-        move == Move.NONE
-            && existing.filter(known -> known.phase() == Identity.Phase.FORMED).isPresent();
-    StoredLog log = untouched && checkedLog != null ? checkedLog : files.readLog();
-    NewerBackupCheck.require(config, identity, files.lastIndex(log));
+    return files;
+  }
+
+  /**
+   * Confirms that this node is a member, runs only once, and skips the same entries as the others.
+   *
+   * @return the log, which is empty if it was from before this node's admission
+   */
+  private StoredLog checkWithPeers(
+      Identity identity,
+      DataDirectory directory,
+      RaftStorageFiles files,
+      StoredLog log,
+      StartExchange exchange,
+      ExchangeClient client)
+      throws IOException, StartRefusedException, InterruptedException {
     SkipAgreement skips =
         new SkipAgreement(
             config.name(),
@@ -248,8 +288,11 @@ public final class MemberStart {
       }
       files.raiseTerm(joining.admissionTerm());
     }
-    recordCluster(identity);
-    directory.update(known -> known.withProcess(randomUuid().toString()));
+    return log;
+  }
+
+  private static void repair(StoredLog log, RaftStorageFiles files, DataDirectory directory)
+      throws IOException {
     if (!log.isIntact()) {
       LOG.info(
           "the log's end is torn, or a purge was interrupted; repairing it; the last intact entry"
@@ -261,8 +304,6 @@ public final class MemberStart {
       DurableFiles.fsyncDirectory(directory.replica());
     }
     log.repair();
-    return new MemberSetup(
-        config, ports, directory, progressStore, addresses, transport, peerIdentity, guard);
   }
 
   /** Reads the key that closes a restored cluster if its backup is open. */
