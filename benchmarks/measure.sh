@@ -42,16 +42,16 @@ http() { # connections, url, depth, body, accept
     sed -n 's/^RESULT //p'
 }
 
-redis() { # connections, port, depth
+redis() { # connections, port, depth, [key]
   local lasts=$seconds
   # This tool takes a request count instead of a duration, so estimate the rate first.
   local rate
-  rate=$(redis_benchmark "$1" "$2" "$3" 20000 | awk '{ printf "%d", $1 }')
-  redis_benchmark "$1" "$2" "$3" $((rate * lasts + 1))
+  rate=$(redis_benchmark "$1" "$2" "$3" 20000 "${4:-}" | awk '{ printf "%d", $1 }')
+  redis_benchmark "$1" "$2" "$3" $((rate * lasts + 1)) "${4:-}"
 }
 
-redis_benchmark() { # connections, port, depth, requests
-  redis-benchmark -h 127.0.0.1 -p "$2" -c "$1" -P "$3" -n "$4" --csv incr numbers 2>/dev/null |
+redis_benchmark() { # connections, port, depth, requests, key
+  redis-benchmark -h 127.0.0.1 -p "$2" -c "$1" -P "$3" -n "$4" --csv incr "${5:-numbers}" 2>/dev/null |
     tr -d '"' | awk -F, 'END { printf "%.1f %d %d 0\n", $2, $5 * 1000, $7 * 1000 }'
 }
 

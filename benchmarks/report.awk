@@ -90,8 +90,10 @@ function durability(name) {
   if (group == "https") return name ~ /^HAProxy/ ? "none" : "windows: fsync of one process, before they are issued from"
   if (group == "archive") return (name ~ /uuid7$/ ? "windows: " : "") "fsync of a majority of 3" (name ~ /^sync/ ? ", and the store" : "")
   if (group == "registry" || name ~ /(full|empty) node$/) return "fsync of one process"
+  if (name ~ /monotonic|INCR, (leader|follower)/) return "ranges: fsync of a majority of 3, before they are issued from"
+  if (group == "counters" && name ~ /^Redis/) return "none"
   if (group == "paced" || group == "refs" || group == "fair" || name ~ /^etcd|callers$/) return "fsync of a majority of 3"
-  if (name ~ /monotonic|with a key|transactions/) return "fsync of a majority of 3"
+  if (name ~ /with a key|transactions/) return "fsync of a majority of 3"
   if (name ~ /appendfsync/) return "fsync of one process"
   if (name ~ /^PostgreSQL/) return "fsync of one process, once in 32 values"
   if (name ~ /^Redis|^bare|^Micronaut/) return "none"
@@ -179,17 +181,19 @@ END {
       of = (i == 1 ? ", P-256, " : ", RSA, ") https_rows[j]
       compare("CPU time per request to HAProxy's" of, "https\tTidemark" of, "https\tHAProxy" of, 7, i == 1 ? https_aims[j] " or less" : "")
     }
-  compare("INCR to Redis, single", "incr\tTidemark sequence, pipelined by 1", "incr\tRedis, in memory, pipelined by 1", 3, "0.9 or more")
-  compare("INCR to Redis, pipelined by 16", "incr\tTidemark sequence, pipelined by 16", "incr\tRedis, in memory, pipelined by 16", 3, "1 or more")
-  long_warm = warm_up >= 75
-  compare("monotonic to etcd, 64 connections", "durable\tTidemark monotonic, 64 connections", "durable\tetcd put, 64 connections", 3, (long_warm ? 2.6 : 2) " or more")
-  compare("monotonic to etcd, 256 connections", "durable\tTidemark monotonic, 256 connections", "durable\tetcd put, 256 connections", 3, (long_warm ? 4 : 3.5) " or more")
-  compare("their p50 at one connection", "durable\tTidemark monotonic, 1 connections", "durable\tetcd put, 1 connections", 4, (long_warm ? 1.35 : 1.5) " or less")
+  compare("INCR in mode range to Redis, single", "incr\tTidemark mode range, pipelined by 1", "incr\tRedis, in memory, pipelined by 1", 3, "0.9 or more")
+  compare("INCR in mode range to Redis, pipelined by 16", "incr\tTidemark mode range, pipelined by 16", "incr\tRedis, in memory, pipelined by 16", 3, "1 or more")
+  for (i = 1; i <= 2; i++) {
+    of = i == 1 ? ", 64 callers" : ", 1 callers"
+    compare("default INCR to Redis, leader" of, "counters\tTidemark INCR, leader" of, "counters\tRedis with two replicas" of, 3, (i == 1 ? 0.7 : 0.25) " or more")
+    compare("default INCR to Redis, follower" of, "counters\tTidemark INCR, follower" of, "counters\tRedis with two replicas" of, 3, (i == 1 ? 0.5 : 0.2) " or more")
+    compare("monotonic to etcd" of, "counters\tTidemark monotonic" of, "counters\tetcd put" of, 3, (i == 1 ? 6 : 2.5) " or more")
+  }
+  compare("their p50 at ten a second", "counters\tTidemark monotonic, ten a second", "counters\tetcd put, ten a second", 4, "1 or less")
   for (i = 1; i <= 4; i++) {
     of = (i % 2 ? ", all nodes, " : ", leader, ") (i <= 2 ? "from 60 s after the start" : "after full load")
     compare("p50 of ten refs a second to etcd's" of, "paced\tTidemark" of, "paced\tetcd" of, 4, (i <= 2 ? 2.5 : 1.5) " or less")
   }
-  compare("requests with keys to monotonic, 64 connections", "durable\tTidemark with a key for each request, 64 connections", "durable\tTidemark monotonic, 64 connections", 3, "0.8 or more")
   compare("requests with keys, a full node to an empty one", "remembered\twith a key for each request, full node", "remembered\twith a key for each request, empty node", 3, "about 1")
   compare("transactions, a full node to an empty one", "remembered\ttransactions, full node", "remembered\ttransactions, empty node", 3, "about 1")
   compare("refs for uuid7 to a plain sequence", "registry\tuuid7", "registry\tplain sequence", 3, "0.8 or more")

@@ -108,9 +108,10 @@ final class PlainRule {
         : Objects.requireNonNullElse(counter.floor(), 0L);
   }
 
-  /** Returns the first value that was never reserved, or 0 if the namespace is unfit. */
+  /** Returns the value from which on none has been issued, or 0 if the namespace is unfit. */
   static long mark(CounterStatus counter) {
-    return Objects.requireNonNullElse(counter.highWaterMark(), 0L);
+    Long next = counter.next();
+    return next != null ? next : Objects.requireNonNullElse(counter.highWaterMark(), 0L);
   }
 
   static NamespaceKey key(CounterStatus counter) {

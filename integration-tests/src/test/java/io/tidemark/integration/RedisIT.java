@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.lettuce.core.RedisURI;
 import io.lettuce.core.api.StatefulRedisConnection;
 import io.lettuce.core.api.sync.RedisCommands;
@@ -89,6 +90,33 @@ final class RedisIT {
       }
     }
     throw new AssertionError("no SET was confirmed; the last replies were " + replies);
+  }
+
+  @Test
+  void aBusyCounterIsReadAndRaisedByWhatItHasIssued() {
+    String key = "busy.counter";
+    try (Jedis first = new Jedis("127.0.0.1", firstPort, 30_000);
+        Jedis second = new Jedis("127.0.0.1", firstPort + 1, 30_000)) {
+      long last = 0;
+      long mark = 0;
+      for (int i = 0; i < 2_000 && mark < last + 10; i++) {
+        long number = (i % 2 == 0 ? first : second).incr(key);
+        assertTrue(number > last, number + " came after " + last);
+        last = number;
+        JsonNode counter = cluster.node(2).get("/v1/namespaces/" + key + "/counter").json();
+        assertEquals(last + 1, counter.path("next").asLong());
+        mark = counter.path("high_water_mark").asLong();
+      }
+      assertTrue(mark >= last + 10, "the leader has reserved nothing ahead");
+      assertEquals(Long.toString(last), second.get(key));
+
+      assertEquals("OK", replyToSet(first, key, last));
+      assertTrue(replyToSet(first, key, last - 1).contains("ERR"));
+      assertEquals("OK", replyToSet(first, key, last + 2));
+      assertTrue(replyToSet(second, key, last + 2).contains("ERR"));
+      assertEquals(Long.parseLong(first.get(key)) + 1, second.incr(key));
+      assertTrue(second.incr(key) > mark);
+    }
   }
 
   private static String replyToSet(Jedis jedis, String key, long value) {

@@ -22,6 +22,7 @@ import io.tidemark.node.log.Proposer;
 import io.tidemark.node.log.QuorumRead;
 import io.tidemark.node.log.ReplicatedLog;
 import io.tidemark.node.log.TenantShares;
+import io.tidemark.node.log.counter.OrderedCounters;
 import io.tidemark.node.operate.DrainService;
 import io.tidemark.node.operate.meter.IssuingMeters;
 import io.tidemark.node.operate.meter.LatencyMeters;
@@ -50,6 +51,7 @@ final class Issuance implements DrainService.Work {
   private final Environment environment;
   private final NodeLimits limits;
   private final Proposer proposer;
+  private final OrderedCounters counters;
   private final AppliedState known;
   private final SequencePrinting printing;
   private final LeaderTracker leaderTracker;
@@ -69,11 +71,13 @@ final class Issuance implements DrainService.Work {
       long holdMillisMax,
       ReplicatedLog log,
       Proposer proposer,
+      OrderedCounters counters,
       AppliedState known,
       SequencePrinting printing) {
     this.environment = environment;
     this.limits = limits;
     this.proposer = proposer;
+    this.counters = counters;
     this.known = known;
     this.printing = printing;
     this.leaderTracker = new LeaderTracker(log, limits, environment.ticker());
@@ -129,6 +133,7 @@ final class Issuance implements DrainService.Work {
             proposer.incarnation(),
             new InstanceField(ClusterKey.of(cluster.lineage())),
             proposer,
+            counters,
             leaderTracker,
             environment.faults(),
             limits,

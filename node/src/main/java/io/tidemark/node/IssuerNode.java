@@ -14,6 +14,7 @@ import io.tidemark.node.access.Authorization;
 import io.tidemark.node.access.Authorizer;
 import io.tidemark.node.access.StartupAuthorizer;
 import io.tidemark.node.access.guard.GuardedIssuing;
+import io.tidemark.node.cluster.counter.CounterRounds;
 import io.tidemark.node.cluster.process.Build;
 import io.tidemark.node.cluster.process.ClockWatch;
 import io.tidemark.node.cluster.tls.PeerTransport;
@@ -188,7 +189,15 @@ public final class IssuerNode implements NodeServices {
             new SecureRandom()::nextLong,
             () -> Optional.ofNullable(state.secret()));
     Issuance issuance =
-        new Issuance(environment, config.limits(), holdMillisMax, log, proposer, state, printing);
+        new Issuance(
+            environment,
+            config.limits(),
+            holdMillisMax,
+            log,
+            proposer,
+            new CounterRounds(voters::forward, environment.ticker()),
+            state,
+            printing);
     Authorization access =
         Authorization.ofIssuer(
             state,
@@ -212,6 +221,8 @@ public final class IssuerNode implements NodeServices {
     access.start(scheduler, proposer);
     watch.reportStale(access::takeStaleTokenIssuers);
     watch.reportTraffic(issuance::traffic);
+    Recurring.run(
+        scheduler, "time out counter requests", Issuance.TICK_MILLIS, voters::expireForwarded);
     issuance.open(generators, false, scheduler);
     return new Open(
         issuance,

@@ -9,6 +9,11 @@ import io.tidemark.node.log.StateReader;
 record KnownState(StateReader state) implements AppliedState {
 
   @Override
+  public int featureLevel() {
+    return state.read(view -> view.cluster().featureLevel());
+  }
+
+  @Override
   public long replicatedMillis() {
     return state.read(view -> view.cluster().replicatedTimeMillis());
   }

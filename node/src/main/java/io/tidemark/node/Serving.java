@@ -322,6 +322,7 @@ public final class Serving implements IdIssuing {
         () -> parts.purger.poll(Thread.ofPlatform().daemon().name("tidemark-purge")::start));
     parts.compensations.start(scheduler, registry);
     encryption.start(parts.proposer, registry);
+    member.reserveCountersWith(parts.proposer);
     parts.issuance.open(opened, true, scheduler);
   }
 

@@ -44,6 +44,7 @@ import io.tidemark.node.log.TenantShares;
 import io.tidemark.node.namespace.NamespaceService;
 import io.tidemark.node.namespace.SequenceForecast;
 import io.tidemark.node.namespace.decode.DecodingService;
+import io.tidemark.node.namespace.mark.LeaderRanges;
 import io.tidemark.node.namespace.mark.MarkService;
 import io.tidemark.node.operate.AutomaticUpgrade;
 import io.tidemark.node.operate.LimitService;
@@ -186,6 +187,7 @@ final class ServingComponents {
             limits.get(Limit.HOLD_MILLIS_MAX),
             log,
             proposer,
+            member.counters(),
             new KnownState(state),
             printing);
     LeaderTracker leaderTracker = issuance.leaderTracker();
@@ -260,7 +262,15 @@ final class ServingComponents {
     ArchiveService archive = new ArchiveService(commands, ungated, member.archive(), ticker);
     return new ServiceSet(
         new NamespaceService(commands, peers, cluster, scans, limits, wall, printing),
-        new MarkService(commands, peers, cluster, shares, disk, wall, printing),
+        new MarkService(
+            commands,
+            peers,
+            cluster,
+            new LeaderRanges(member.counters(), cluster, leaderTracker),
+            shares,
+            disk,
+            wall,
+            printing),
         new LineService(cluster, scans, printing),
         decoding,
         new DocumentService(commands, cluster, printing),

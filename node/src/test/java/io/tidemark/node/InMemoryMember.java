@@ -14,7 +14,11 @@ import io.tidemark.node.cluster.peer.MemberChange;
 import io.tidemark.node.cluster.peer.MembershipChanger;
 import io.tidemark.node.cluster.peer.Peers;
 import io.tidemark.node.log.FakeLog;
+import io.tidemark.node.log.Proposer;
 import io.tidemark.node.log.Submission;
+import io.tidemark.node.log.counter.LeaderCounters;
+import io.tidemark.node.log.counter.OrderedCounters;
+import io.tidemark.node.log.counter.TestCounters;
 import io.tidemark.node.recovery.archive.ArchiveControl;
 import io.tidemark.node.recovery.archive.ArchiveStatus;
 import io.tidemark.node.recovery.archive.HistoryStatus;
@@ -83,10 +87,12 @@ public final class InMemoryMember implements LocalMember {
         }
       };
 
+  private final LeaderCounters counters;
   private final String processNonce = UUID.randomUUID().toString();
 
   InMemoryMember(Store state, Ticker ticker) {
     log = FakeLog.alone(state, ticker);
+    counters = new LeaderCounters(this, ticker);
   }
 
   @Override
@@ -137,6 +143,16 @@ public final class InMemoryMember implements LocalMember {
 
   @Override
   public void forgetRootKey() {}
+
+  @Override
+  public OrderedCounters counters() {
+    return TestCounters.servedBy(counters);
+  }
+
+  @Override
+  public void reserveCountersWith(Proposer proposer) {
+    counters.reserveWith(proposer);
+  }
 
   @Override
   public Peers peers() {

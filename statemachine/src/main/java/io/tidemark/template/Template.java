@@ -187,6 +187,11 @@ public final class Template {
             || !overlaps(former));
   }
 
+  /** Returns whether it has {@code {node}}. */
+  public boolean printsNode() {
+    return tokens.stream().anyMatch(Token.Node.class::isInstance);
+  }
+
   /** Returns whether every node always prints a value the same way. */
   public boolean isRepeatable() {
     return tokens.stream()

@@ -15,6 +15,9 @@ import java.util.TreeMap;
  * value received before it began.
  */
 public final class Rising implements Checker {
+  /** The operation that learns the next value of a line, by reading or raising it. */
+  public static final String NEXT = "next";
+
   private final String f;
   private final String linesPrefix;
   private final boolean strictly;
@@ -51,14 +54,32 @@ public final class Rising implements Checker {
   @Override
   public void observe(Operation operation) {
     String line = operation.value().path("line").asText("");
-    if (!operation.f().equals(f) || !line.startsWith(linesPrefix)) {
+    boolean next = strictly && operation.f().equals(NEXT);
+    if (!(next || operation.f().equals(f)) || !line.startsWith(linesPrefix)) {
       return;
     }
     switch (operation.type()) {
       case INVOKE -> floors.put(operation.process(), largest.getOrDefault(line, Long.MIN_VALUE));
-      case OK -> received(operation, line);
+      case OK -> {
+        if (next) {
+          learntNext(operation, line);
+        } else {
+          received(operation, line);
+        }
+      }
       case FAIL, INFO -> floors.remove(operation.process());
     }
+  }
+
+  private void learntNext(Operation operation, String line) {
+    Long floor = floors.remove(operation.process());
+    long next = operation.value().path("next").asLong();
+    if (floor == null || next <= floor) {
+      findings.violation(
+          "%d of %s is next in operation %d of %s, though %d was received before"
+              .formatted(next, line, operation.index(), operation.node(), floor));
+    }
+    largest.merge(line, next - 1, Math::max);
   }
 
   private void received(Operation operation, String line) {

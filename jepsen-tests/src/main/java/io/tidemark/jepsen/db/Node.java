@@ -2,6 +2,7 @@ package io.tidemark.jepsen.db;
 
 import io.tidemark.jepsen.client.ApiKey;
 import io.tidemark.jepsen.client.NodeClient;
+import io.tidemark.jepsen.client.RedisClient;
 import io.tidemark.jepsen.history.Operation;
 import io.tidemark.jepsen.os.Disk;
 import io.tidemark.jepsen.os.DiskStalls;
@@ -27,6 +28,9 @@ import org.jspecify.annotations.Nullable;
 public final class Node {
   /** The HTTP port of every node. Each node has its own address. */
   public static final int HTTP_PORT = 8080;
+
+  /** The Redis port of every node. */
+  private static final int REDIS_PORT = 6379;
 
   /** The Raft port of every node. */
   public static final int RAFT_PORT = 7400;
@@ -174,6 +178,10 @@ public final class Node {
     return client;
   }
 
+  public RedisClient redis() {
+    return new RedisClient(network.addressOf(name), REDIS_PORT, key);
+  }
+
   /** Returns the client that workloads use, which goes through the proxy if one is set. */
   public NodeClient service() {
     return service;
@@ -300,6 +308,8 @@ public final class Node {
             name,
             "--http",
             "%s:%d".formatted(network.addressOf(host), HTTP_PORT + portsLater),
+            "--redis",
+            "%s:%d".formatted(network.addressOf(host), REDIS_PORT + portsLater),
             "--peers",
             peers,
             "--exit-on-stdin-close"));

@@ -6,6 +6,8 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.tidemark.jepsen.client.CallResult;
 import java.time.LocalDate;
+import java.util.UUID;
+import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
 /** Calls that several workloads make. */
@@ -41,6 +43,34 @@ final class Calls {
         object().put("line", line).put("count", count),
         client -> client.post("/generate", body.toString()),
         reply -> ids(reply, line));
+  }
+
+  /** Requests IDs from a plain sequence with Redis' {@code INCRBY}. */
+  static CallResult increment(Session session, String namespace, int count) {
+    return session.call(
+        "generate",
+        object().put("line", namespace).put("count", count),
+        _ -> session.lastNode().redis().increment(namespace, count),
+        reply -> {
+          if (!reply.isOk()) {
+            return null;
+          }
+          ObjectNode result = object().put("line", namespace);
+          long last = reply.body().asLong();
+          LongStream.rangeClosed(last - count + 1, last).forEach(result.putArray("ids")::add);
+          return result;
+        });
+  }
+
+  /** Requests one ID for a new ref. A retry gets another, so that it is never a replay. */
+  static CallResult generateWithNewRef(Session session, String namespace) {
+    ObjectNode body = object().put("namespace", namespace).put("count", 1);
+    return session.call(
+        "generate",
+        object().put("line", namespace).put("count", 1),
+        client ->
+            client.post("/generate", body.put("ref", UUID.randomUUID().toString()).toString()),
+        reply -> ids(reply, namespace));
   }
 
   /** Adds to a request where its change is in force; null if the request failed. */

@@ -3,15 +3,23 @@ package io.tidemark.jepsen.workload;
 import io.tidemark.jepsen.checker.Checker;
 import io.tidemark.jepsen.checker.Rising;
 import io.tidemark.jepsen.checker.Unique;
+import io.tidemark.jepsen.client.CallResult;
+import io.tidemark.jepsen.client.NodeClient;
 import io.tidemark.jepsen.nemesis.Fault;
 import java.util.List;
+import java.util.function.Function;
 
-/** Clients use {@code monotonic} sequences on all nodes concurrently. */
+/**
+ * Clients use and read {@code monotonic} sequences on all nodes concurrently, over HTTP and Redis.
+ * One gets enough requests to come from the leader's memory. In the other, refs and raises keep
+ * moving the mark.
+ */
 final class Monotonic implements Workload {
   private static final String PREFIX = "m-";
   private static final String RULE = "{\"kind\":\"sequence\",\"mode\":\"monotonic\"}";
-  private static final List<Rule> NAMESPACES =
-      List.of(new Rule(PREFIX + "one", RULE), new Rule(PREFIX + "two", RULE));
+  private static final String BUSY = PREFIX + "one";
+  private static final String MOVED = PREFIX + "two";
+  private static final List<Rule> NAMESPACES = List.of(new Rule(BUSY, RULE), new Rule(MOVED, RULE));
   private static final int COUNT_MAX = 20;
 
   @Override
@@ -26,8 +34,50 @@ final class Monotonic implements Workload {
 
   @Override
   public void step(Session session) {
-    Rule rule = NAMESPACES.get(session.random().nextInt(NAMESPACES.size()));
-    Calls.generate(session, rule.name(), session.random().nextInt(1, COUNT_MAX + 1));
+    String line = session.random().nextInt(3) == 0 ? MOVED : BUSY;
+    int count = session.random().nextInt(1, COUNT_MAX + 1);
+    int choice = session.random().nextInt(100);
+    if (choice < 45) {
+      Calls.generate(session, line, count);
+    } else if (choice < 90) {
+      Calls.increment(session, line, count);
+    } else if (choice < 98 || line.equals(BUSY)) {
+      read(session, line);
+    } else if (choice < 99) {
+      Calls.generateWithNewRef(session, line);
+    } else {
+      raise(session, line, count);
+    }
+  }
+
+  private static CallResult read(Session session, String line) {
+    return next(session, line, client -> client.get(pathOf(line, "counter")), "next");
+  }
+
+  /** Raises by so little that it ends within the leader's range, if there is one. */
+  private static void raise(Session session, String line, int by) {
+    CallResult counter = read(session, line);
+    if (counter.isOk()) {
+      String body = Calls.object().put("to", counter.body().path("next").asLong() + by).toString();
+      next(session, line, client -> client.post(pathOf(line, "raise"), body), "to");
+    }
+  }
+
+  /** Makes a call whose response has the next value in a field. */
+  private static CallResult next(
+      Session session, String line, Function<NodeClient, CallResult> call, String field) {
+    return session.call(
+        Rising.NEXT,
+        Calls.object().put("line", line),
+        call,
+        reply ->
+            reply.isOk() && reply.body().hasNonNull(field)
+                ? Calls.object().put("line", line).put("next", reply.body().path(field).asLong())
+                : null);
+  }
+
+  private static String pathOf(String line, String route) {
+    return "/v1/namespaces/%s/%s".formatted(line, route);
   }
 
   @Override

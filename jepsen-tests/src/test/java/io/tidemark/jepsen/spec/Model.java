@@ -6,6 +6,8 @@ enum Model {
   RESERVATION("Reservation", "Reservation.cfg", 100_000),
   /** The same with ranges of several values, and fewer messages. */
   RESERVATION_RANGES("Reservation", "ReservationRanges.cfg", 10_000),
+  /** Ordered counters in the leader's memory. */
+  COUNTERS("Counters", "Counters.cfg", 10_000),
   /** Windows of worker numbers, and the handover of a number. */
   WORKERS("Windows", "Workers.cfg", 3_000),
   /** Windows on each process's own time line. */

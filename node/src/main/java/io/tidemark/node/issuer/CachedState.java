@@ -240,6 +240,11 @@ public final class CachedState implements AppliedState, AccessState, TokenState 
   }
 
   @Override
+  public int featureLevel() {
+    return cluster().featureLevel();
+  }
+
+  @Override
   public long replicatedMillis() {
     return replicatedMillis.get();
   }

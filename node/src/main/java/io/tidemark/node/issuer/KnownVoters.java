@@ -6,6 +6,9 @@ import io.tidemark.core.fault.FaultHandler;
 import io.tidemark.core.issuer.IssuerRecord;
 import io.tidemark.core.state.ClusterRecord;
 import io.tidemark.core.value.NodeName;
+import io.tidemark.node.cluster.counter.CounterRounds;
+import io.tidemark.node.cluster.exchange.CounterFrames;
+import io.tidemark.node.cluster.exchange.CounterStreams;
 import io.tidemark.node.cluster.exchange.ExchangeClient;
 import io.tidemark.node.cluster.exchange.PeerIdentity;
 import io.tidemark.node.cluster.exchange.PeerRpc;
@@ -13,6 +16,7 @@ import io.tidemark.node.cluster.exchange.WrongPeerException;
 import io.tidemark.node.cluster.tls.PeerTransport;
 import io.tidemark.node.config.HostPort;
 import io.tidemark.node.config.IssuerConfig;
+import io.tidemark.node.log.counter.CounterCall;
 import io.tidemark.node.support.failure.Causes;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -31,6 +35,7 @@ public final class KnownVoters implements AutoCloseable {
   private final List<Voter> configured;
   private final PeerIdentity identity;
   private final ExchangeClient client;
+  private final CounterStreams counters;
   private final FaultHandler faults;
   private final Ticker ticker;
   private List<Voter> known;
@@ -49,6 +54,7 @@ public final class KnownVoters implements AutoCloseable {
             .toList();
     this.identity = new PeerIdentity(config.name(), () -> {});
     this.client = new ExchangeClient(transport, identity);
+    this.counters = new CounterStreams(client, ticker);
     this.faults = faults;
     this.ticker = ticker;
     this.known = configured;
@@ -109,6 +115,17 @@ public final class KnownVoters implements AutoCloseable {
                 haltIfReplaced(thrown);
               }
             });
+  }
+
+  /** Runs a {@linkplain CounterRounds round} through the current voter. */
+  public CompletableFuture<?> forward(List<CounterCall> group) {
+    Voter voter = current;
+    return counters.send(voter.name(), voter.address(), CounterFrames.NO_TERM, group);
+  }
+
+  /** Declines the forwarded requests that have waited too long, or for a former voter. */
+  public void expireForwarded() {
+    counters.poll(current.name());
   }
 
   /** After a restore, another cluster runs at the voters' addresses, and ours never returns. */

@@ -27,7 +27,7 @@ public final class LeaderTracker {
     this.ticker = ticker;
   }
 
-  Ticker ticker() {
+  public Ticker ticker() {
     return ticker;
   }
 

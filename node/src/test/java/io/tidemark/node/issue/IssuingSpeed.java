@@ -50,6 +50,7 @@ final class IssuingSpeed {
             base.incarnation(),
             base.instanceField(),
             base.proposer(),
+            base.counters(),
             base.leaderTracker(),
             base.faults(),
             base.limits(),

@@ -47,6 +47,7 @@ import io.tidemark.node.log.TenantShares;
 import io.tidemark.node.log.TestCommands;
 import io.tidemark.node.log.TestingClock;
 import io.tidemark.node.log.TestingTicker;
+import io.tidemark.node.log.counter.TestCounters;
 import io.tidemark.node.service.request.LoadControl;
 import io.tidemark.node.service.request.Problem;
 import io.tidemark.node.service.request.ProblemException;
@@ -141,6 +142,7 @@ public final class TestingNode {
             number,
             new InstanceField(new byte[InstanceField.KEY_BYTES]),
             proposer,
+            TestCounters.declining(log.store()::read),
             leaderTracker,
             faults,
             limits,
@@ -178,6 +180,11 @@ public final class TestingNode {
 
   /** Returns the state that the log's members have applied. */
   private record StoredState(FakeLog log) implements AppliedState {
+
+    @Override
+    public int featureLevel() {
+      return log.store().read(view -> view.cluster().featureLevel());
+    }
 
     @Override
     public long replicatedMillis() {

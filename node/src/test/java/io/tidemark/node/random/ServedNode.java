@@ -51,9 +51,11 @@ import io.tidemark.node.log.Proposer;
 import io.tidemark.node.log.QuorumRead;
 import io.tidemark.node.log.StateReader;
 import io.tidemark.node.log.TenantShares;
+import io.tidemark.node.log.counter.TestCounters;
 import io.tidemark.node.namespace.NamespaceService;
 import io.tidemark.node.namespace.SequenceForecast;
 import io.tidemark.node.namespace.decode.DecodingService;
+import io.tidemark.node.namespace.mark.LeaderRanges;
 import io.tidemark.node.namespace.mark.MarkService;
 import io.tidemark.node.operate.LimitService;
 import io.tidemark.node.operate.StateSurvey;
@@ -148,6 +150,7 @@ final class ServedNode {
             proposer.incarnation(),
             new InstanceField(ClusterKey.of(cluster.lineage())),
             proposer,
+            TestCounters.declining(log),
             leader,
             log,
             LIMITS,
@@ -172,7 +175,16 @@ final class ServedNode {
     issuing.open(generators);
 
     namespaces = new NamespaceService(commands, peers, state, on.scans(), LIMITS, clock, printing);
-    marks = new MarkService(commands, peers, state, shares, disk, clock, printing);
+    marks =
+        new MarkService(
+            commands,
+            peers,
+            state,
+            new LeaderRanges(context.counters(), state, leader),
+            shares,
+            disk,
+            clock,
+            printing);
     decoding = new DecodingService(state, printing);
     documents = new DocumentService(commands, state, printing);
     imports = new ImportService(commands, state, shares, disk, printing);
@@ -271,6 +283,11 @@ final class ServedNode {
   }
 
   private record Applied(StateReader state) implements AppliedState {
+    @Override
+    public int featureLevel() {
+      return state.read(view -> view.cluster().featureLevel());
+    }
+
     @Override
     public long replicatedMillis() {
       return state.read(view -> view.cluster().replicatedTimeMillis());

@@ -261,6 +261,9 @@ public final class FeatureLevel {
   /** Enables refusing a token issuer that is known to admit strangers. */
   public static final int SHARED_AUDIENCE_CHECK = 13;
 
+  /** Enables issuing {@code monotonic} numbers from the leader's memory. */
+  public static final int LEADER_COUNTERS = 13;
+
   /**
    * The lowest level at which a node serves: that of the previous release. Only the core must know
    * the levels below it, to replay old logs.

@@ -6,6 +6,7 @@ import io.tidemark.core.namespace.Kind;
 import io.tidemark.core.namespace.NamespaceRecord;
 import io.tidemark.core.namespace.SequenceMode;
 import io.tidemark.core.namespace.SequenceRule;
+import io.tidemark.core.value.IdRange;
 import io.tidemark.core.value.NamespaceName;
 import io.tidemark.http.json.ApiNames;
 import io.tidemark.http.json.LongAsString;
@@ -28,6 +29,8 @@ import org.jspecify.annotations.Nullable;
  * @param frozen whether the settings that could cause duplicates have become immutable
  * @param highWaterMark the first value that was never reserved; null unless the namespace can serve
  *     as a Redis key
+ * @param next the value that a monotonic sequence would issue next. The mark of a busy one is
+ *     higher. Null without a mark, in other modes, and for a local read
  * @param raisedBySet whether a Redis SET raised the mark to where it is; null for a local read
  * @param floor the start, or the mark after the last raise. A node that has applied that raise
  *     holds no lower value. Null without a mark, and for a local read
@@ -41,6 +44,7 @@ public record CounterStatus(
     Boolean templated,
     Boolean frozen,
     @LongAsString @Nullable Long highWaterMark,
+    @LongAsString @Nullable Long next,
     @Nullable Boolean raisedBySet,
     @LongAsString @Nullable Long floor) {
 
@@ -56,7 +60,13 @@ public record CounterStatus(
     boolean local = consistency == Consistency.LOCAL;
     boolean raisedBySet = false;
     Long floor = null;
+    Long next = null;
     if (!local && sequence != null && mark.isPresent()) {
+      if (sequence.mode() == SequenceMode.MONOTONIC) {
+        IdRange unissued = services.marks().unissued(stored).orElse(null);
+        next = unissued == null ? mark.getAsLong() : unissued.first();
+        mark = unissued == null ? mark : OptionalLong.of(unissued.end());
+      }
       GapRecord raise = services.marks().lastRaise(stored, mark.getAsLong()).orElse(null);
       floor = raise == null ? sequence.start() : raise.end();
       raisedBySet =
@@ -73,6 +83,7 @@ public record CounterStatus(
         sequence != null && sequence.template() != null,
         stored.isFrozen(),
         mark.isPresent() ? mark.getAsLong() : null,
+        next,
         local ? null : raisedBySet,
         floor);
   }

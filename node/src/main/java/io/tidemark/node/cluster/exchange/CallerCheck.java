@@ -33,8 +33,12 @@ final class CallerCheck implements ServerInterceptor {
       Set.of(RaftServerProtocolServiceGrpc.SERVICE_NAME, PeerRpc.SERVICE);
 
   private static final Set<String> OPEN_TO_ISSUERS =
-      Stream.of(PeerRpc.ISSUER_PROPOSE, PeerRpc.ISSUER_POLL, PeerRpc.ISSUER_WATCH)
-          .map(rpc -> rpc.descriptor().getFullMethodName())
+      Stream.of(
+              PeerRpc.ISSUER_PROPOSE.descriptor(),
+              PeerRpc.ISSUER_POLL.descriptor(),
+              PeerRpc.ISSUER_WATCH.descriptor(),
+              PeerRpc.COUNTERS)
+          .map(MethodDescriptor::getFullMethodName)
           .collect(Collectors.toUnmodifiableSet());
 
   @Override

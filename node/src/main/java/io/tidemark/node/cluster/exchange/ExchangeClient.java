@@ -1,5 +1,6 @@
 package io.tidemark.node.cluster.exchange;
 
+import io.tidemark.clock.Ticker;
 import io.tidemark.core.value.NodeName;
 import io.tidemark.node.cluster.tls.PeerTransport;
 import io.tidemark.node.config.HostPort;
@@ -15,6 +16,7 @@ import org.apache.ratis.thirdparty.io.grpc.Context;
 import org.apache.ratis.thirdparty.io.grpc.Deadline;
 import org.apache.ratis.thirdparty.io.grpc.ManagedChannel;
 import org.apache.ratis.thirdparty.io.grpc.Metadata;
+import org.apache.ratis.thirdparty.io.grpc.MethodDescriptor;
 import org.apache.ratis.thirdparty.io.grpc.Status;
 import org.apache.ratis.thirdparty.io.grpc.netty.NettyChannelBuilder;
 import org.jspecify.annotations.Nullable;
@@ -72,6 +74,33 @@ public final class ExchangeClient implements AutoCloseable {
     if (closed) {
       return CompletableFuture.failedFuture(new IllegalStateException("the node is closing"));
     }
+    Attempt attempt =
+        new Attempt(identity.member(node), address, channelTo(node, address), deadlineMillis);
+    return attempt.send(call, request).thenApply(attempt::verify);
+  }
+
+  /** Starts a stream to a node. It ends at once if the address leads to another one. */
+  CounterStream openCounterStream(NodeName node, HostPort address, Ticker ticker) {
+    PeerId addressee = identity.member(node);
+    CounterStream stream =
+        new CounterStream(
+            newCall(
+                channelTo(node, address),
+                PeerRpc.COUNTERS,
+                withChecksums(CallOptions.DEFAULT.withExecutor(Runnable::run))),
+            headers -> {
+              PeerId responder = identity.responderOf(headers);
+              return responder != null && addressee.matches(responder);
+            },
+            ticker);
+    Metadata headers = new Metadata();
+    headers.put(PeerId.ADDRESSEE, addressee);
+    identity.sign(headers);
+    stream.start(headers);
+    return stream;
+  }
+
+  private ManagedChannel channelTo(NodeName node, HostPort address) {
     transport.expect(node, address);
     ManagedChannel channel = channels.computeIfAbsent(address, this::connect);
     if (channel.getState(true) == ConnectivityState.TRANSIENT_FAILURE) {
@@ -82,8 +111,25 @@ public final class ExchangeClient implements AutoCloseable {
       // The client was closed concurrently, and close() may have missed this channel.
       channel.shutdownNow();
     }
-    Attempt attempt = new Attempt(identity.member(node), address, channel, deadlineMillis);
-    return attempt.send(call, request).thenApply(attempt::verify);
+    return channel;
+  }
+
+  private CallOptions withChecksums(CallOptions options) {
+    return transport.mode().connectsWithTls() ? options : MessageChecksums.addTo(options);
+  }
+
+  /**
+   * gRPC would cancel the call together with the request that this thread is serving. But a call
+   * may work for others too, like an entry with the commands of several issuers.
+   */
+  private static <Q, A> ClientCall<Q, A> newCall(
+      ManagedChannel channel, MethodDescriptor<Q, A> method, CallOptions options) {
+    Context served = Context.ROOT.attach();
+    try {
+      return channel.newCall(method, options);
+    } finally {
+      Context.ROOT.detach(served);
+    }
   }
 
   /**
@@ -167,14 +213,15 @@ public final class ExchangeClient implements AutoCloseable {
       this.channel = channel;
       this.deadlineMillis = deadlineMillis;
       this.sentNanos = System.nanoTime();
-      CallOptions timed =
-          CallOptions.DEFAULT.withDeadline(Deadline.after(deadlineMillis, TimeUnit.MILLISECONDS));
-      this.options = transport.mode().connectsWithTls() ? timed : MessageChecksums.addTo(timed);
+      this.options =
+          withChecksums(
+              CallOptions.DEFAULT.withDeadline(
+                  Deadline.after(deadlineMillis, TimeUnit.MILLISECONDS)));
     }
 
     <Q, A> CompletableFuture<Received<A>> send(PeerRpc<Q, A> method, Q request) {
       CompletableFuture<Received<A>> response = new CompletableFuture<>();
-      ClientCall<Q, A> call = newCall(method);
+      ClientCall<Q, A> call = newCall(channel, method.descriptor(), options);
       Metadata headers = new Metadata();
       headers.put(PeerId.ADDRESSEE, addressee);
       identity.introduce(headers);
@@ -183,19 +230,6 @@ public final class ExchangeClient implements AutoCloseable {
       call.sendMessage(request);
       call.halfClose();
       return response;
-    }
-
-    /**
-     * gRPC would cancel the call together with the request that this thread is serving. But a call
-     * may work for others too, like an entry with the commands of several issuers.
-     */
-    private <Q, A> ClientCall<Q, A> newCall(PeerRpc<Q, A> method) {
-      Context served = Context.ROOT.attach();
-      try {
-        return channel.newCall(method.descriptor(), options);
-      } finally {
-        Context.ROOT.detach(served);
-      }
     }
 
     <A> A verify(Received<A> response) {

@@ -4,15 +4,19 @@ import io.tidemark.node.cluster.buffer.PeerBuffers;
 import io.tidemark.node.cluster.tls.PeerTransport;
 import io.tidemark.node.support.failure.Causes;
 import io.tidemark.replica.ratis.RaftSettings;
+import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import org.apache.ratis.grpc.server.GrpcServices;
 import org.apache.ratis.thirdparty.io.grpc.DecompressorRegistry;
+import org.apache.ratis.thirdparty.io.grpc.Metadata;
+import org.apache.ratis.thirdparty.io.grpc.ServerCall;
 import org.apache.ratis.thirdparty.io.grpc.ServerServiceDefinition;
 import org.apache.ratis.thirdparty.io.grpc.Status;
 import org.apache.ratis.thirdparty.io.grpc.netty.NettyServerBuilder;
 import org.apache.ratis.thirdparty.io.grpc.stub.ServerCalls;
 import org.apache.ratis.thirdparty.io.grpc.stub.StreamObserver;
 import org.apache.ratis.thirdparty.io.netty.util.internal.PlatformDependent;
+import org.jspecify.annotations.Nullable;
 
 /** The peer exchange as a gRPC service, for both {@link ExchangeServer} and Ratis' server. */
 public final class ExchangeService {
@@ -49,12 +53,13 @@ public final class ExchangeService {
             DecompressorRegistry.getDefaultInstance()
                 .with(new NonExpandingGzip(), /* advertised= */ true))
         .executor(PeerThreads.SHARED)
+        .callExecutor(ExchangeService::executorOf)
         .intercept(new MessageChecksums())
         .intercept(new MemberConnections())
         .intercept(new AddresseeCheck(identity))
         .intercept(new CallerCheck()) // The last interceptor runs first.
         .permitKeepAliveTime(KEEP_ALIVE_PERMITTED_MILLIS_MIN, TimeUnit.MILLISECONDS)
-        .addService(definition(exchange));
+        .addService(definition(exchange, identity));
   }
 
   /**
@@ -66,7 +71,12 @@ public final class ExchangeService {
     return Math.max(directBytesMax, 16L * RaftSettings.APPEND_BYTES_MAX);
   }
 
-  static ServerServiceDefinition definition(PeerExchange exchange) {
+  /** Counter requests never block, and would spend much of their time changing threads. */
+  private static @Nullable Executor executorOf(ServerCall<?, ?> call, Metadata headers) {
+    return PeerRpc.COUNTERS.equals(call.getMethodDescriptor()) ? Runnable::run : null;
+  }
+
+  static ServerServiceDefinition definition(PeerExchange exchange, PeerIdentity identity) {
     ServerServiceDefinition.Builder builder = ServerServiceDefinition.builder(PeerRpc.SERVICE);
     addMethod(builder, PeerRpc.PROBE, exchange);
     addMethod(builder, PeerRpc.PROPOSE, exchange);
@@ -86,6 +96,7 @@ public final class ExchangeService {
     addMethod(builder, PeerRpc.REPORT_TRAFFIC, exchange);
     addMethod(builder, PeerRpc.REPORT_ARCHIVE, exchange);
     addMethod(builder, PeerRpc.PROBE_STORE, exchange);
+    builder.addMethod(PeerRpc.COUNTERS, CounterStreamHandler.of(exchange, identity));
     IssuerCallLimit issuers = new IssuerCallLimit(Runtime.getRuntime().maxMemory() / 4);
     builder.addMethod(issuers.define(PeerRpc.ISSUER_PROPOSE, exchange));
     builder.addMethod(issuers.define(PeerRpc.ISSUER_POLL, exchange));

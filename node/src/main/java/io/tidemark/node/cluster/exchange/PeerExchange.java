@@ -2,6 +2,7 @@ package io.tidemark.node.cluster.exchange;
 
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Handles requests from peers. No method blocks. If a future fails, the sender gets a failed call
@@ -53,6 +54,11 @@ public interface PeerExchange {
 
   default CompletableFuture<ProbeStore.Response> probeStore(ProbeStore.Request request) {
     return CompletableFuture.failedFuture(new IllegalStateException("Raft is not running yet"));
+  }
+
+  /** Returns what handles requests for ordered counters; null until Raft is running. */
+  default @Nullable CounterExchange counters() {
+    return null;
   }
 
   /** Returns what handles the requests of issuers. */

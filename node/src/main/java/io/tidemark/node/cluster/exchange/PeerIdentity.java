@@ -157,7 +157,7 @@ public final class PeerIdentity {
     callListener.accept(call);
   }
 
-  /** Names this node in the headers of a response. */
+  /** Names this node in the headers of a response, or of a stream that carries its votes. */
   void sign(Metadata headers) {
     headers.put(PeerId.RESPONDER, self);
     Raft server = raft;
@@ -177,6 +177,18 @@ public final class PeerIdentity {
             && Long.parseLong(startedAt) < server.admittedAtIndex(named.node())
         ? new PeerId(named.node(), named.clusterId(), true)
         : named;
+  }
+
+  /** Returns the signer of these headers, unless it is of another cluster or has been replaced. */
+  @Nullable NodeName memberThatSigned(Metadata headers) {
+    PeerId signer = responderOf(headers);
+    String cluster = self.clusterId();
+    return signer != null
+            && !signer.removed()
+            && cluster != null
+            && cluster.equals(signer.clusterId())
+        ? new NodeName(signer.node())
+        : null;
   }
 
   /** Returns whether a connection to the wrong node may be replaced now: at most once a second. */

@@ -139,6 +139,14 @@ public final class PeerRpc<Q, A> {
           IssuerWatch.Response.class,
           (exchange, request) -> exchange.issuers().watch(request));
 
+  /** The one method that isn't unary; see {@link CounterStream}. */
+  static final MethodDescriptor<CounterFrames.Request, CounterFrames.Response> COUNTERS =
+      describe(
+          "Counters",
+          MethodType.BIDI_STREAMING,
+          CounterFrames.Request.class,
+          CounterFrames.Response.class);
+
   private final MethodDescriptor<Q, A> descriptor;
   private final BiFunction<PeerExchange, Q, CompletableFuture<A>> handler;
 
@@ -147,14 +155,18 @@ public final class PeerRpc<Q, A> {
       Class<Q> request,
       Class<A> response,
       BiFunction<PeerExchange, Q, CompletableFuture<A>> handler) {
-    this.descriptor =
-        MethodDescriptor.<Q, A>newBuilder()
-            .setType(MethodType.UNARY)
-            .setFullMethodName(MethodDescriptor.generateFullMethodName(SERVICE, name))
-            .setRequestMarshaller(new CborMarshaller<>(request))
-            .setResponseMarshaller(new CborMarshaller<>(response))
-            .build();
+    this.descriptor = describe(name, MethodType.UNARY, request, response);
     this.handler = handler;
+  }
+
+  private static <Q, A> MethodDescriptor<Q, A> describe(
+      String name, MethodType type, Class<Q> request, Class<A> response) {
+    return MethodDescriptor.<Q, A>newBuilder()
+        .setType(type)
+        .setFullMethodName(MethodDescriptor.generateFullMethodName(SERVICE, name))
+        .setRequestMarshaller(new CborMarshaller<>(request))
+        .setResponseMarshaller(new CborMarshaller<>(response))
+        .build();
   }
 
   MethodDescriptor<Q, A> descriptor() {

@@ -4,8 +4,10 @@ import io.tidemark.core.access.RootKey;
 import io.tidemark.core.access.TokenIssuerName;
 import io.tidemark.node.cluster.peer.MembershipChanger;
 import io.tidemark.node.cluster.peer.Peers;
+import io.tidemark.node.log.Proposer;
 import io.tidemark.node.log.ReplicatedLog;
 import io.tidemark.node.log.StateReader;
+import io.tidemark.node.log.counter.OrderedCounters;
 import io.tidemark.node.recovery.archive.ArchiveControl;
 import io.tidemark.replica.ratis.ReplicaStateMachine;
 import io.tidemark.snapshot.LogicalBackup;
@@ -27,6 +29,12 @@ public interface LocalMember extends ReplicatedLog, StateReader {
 
   /** Durably forgets that key, so that no later start installs it again. */
   void forgetRootKey() throws IOException;
+
+  /** Returns the way to the leader's counters. */
+  OrderedCounters counters();
+
+  /** Lets this member reserve for those counters while it leads, once its process is registered. */
+  void reserveCountersWith(Proposer proposer);
 
   /** Returns the interface for requests to other members. */
   Peers peers();

@@ -5,6 +5,7 @@ import io.tidemark.crypto.MasterKeys;
 import io.tidemark.node.cluster.exchange.Admit;
 import io.tidemark.node.cluster.exchange.Applied;
 import io.tidemark.node.cluster.exchange.ChangeMembers;
+import io.tidemark.node.cluster.exchange.CounterExchange;
 import io.tidemark.node.cluster.exchange.Dismiss;
 import io.tidemark.node.cluster.exchange.Drain;
 import io.tidemark.node.cluster.exchange.HandOver;
@@ -65,6 +66,7 @@ final class MemberExchange implements PeerExchange {
       Submitter submitter,
       LeaderClocks clocks,
       ReadIndexes indexes,
+      CounterExchange counters,
       CatchUp catchUp,
       Leadership leadership,
       MemberChanges changes,
@@ -178,6 +180,12 @@ final class MemberExchange implements PeerExchange {
                                 new Applied.Response(true, now.division().appliedIndex(), issuers))
                     : CompletableFuture.completedFuture(
                         new Applied.Response(false, now.division().appliedIndex())));
+  }
+
+  @Override
+  public @Nullable CounterExchange counters() {
+    Running now = running;
+    return now == null ? null : now.counters();
   }
 
   @Override

@@ -122,11 +122,16 @@ final class MemberWatches implements AutoCloseable {
         new LeadershipService.Parts(log, cluster, peerHealth, candidacy, zones, electionMillisMax));
   }
 
-  void start(PendingSubmissions pending, LeadershipService leadership, Archiver archiver) {
+  void start(
+      PendingSubmissions pending,
+      RaftCounters counters,
+      LeadershipService leadership,
+      Archiver archiver) {
     watchHealth(leadership);
     Recurring.run(timer, "check the leader", POLL_MILLIS, leaders::leaderlessSinceNanos);
     Recurring.run(
         timer, "time out submissions", POLL_MILLIS, () -> pending.poll(division.leader()));
+    counters.watch(timer);
     Recurring.run(timer, "run the archive", POLL_MILLIS, archiver::poll);
     Recurring.run(timer, "reconnect to silent peers", POLL_MILLIS, connections::poll);
     FollowerWatch followers = new FollowerWatch(division::silentMillis, electionMillisMax);

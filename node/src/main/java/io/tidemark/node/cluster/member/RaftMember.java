@@ -34,7 +34,9 @@ import io.tidemark.node.config.identity.DataDirectory;
 import io.tidemark.node.config.identity.Identity;
 import io.tidemark.node.config.identity.NodeFile;
 import io.tidemark.node.config.identity.StartRefusedException;
+import io.tidemark.node.log.Proposer;
 import io.tidemark.node.log.Submission;
+import io.tidemark.node.log.counter.OrderedCounters;
 import io.tidemark.node.recovery.archive.Archiver;
 import io.tidemark.node.recovery.archive.ReplyGate;
 import io.tidemark.node.recovery.backup.BackupWorkspace;
@@ -69,6 +71,7 @@ public final class RaftMember implements LocalMember, AutoCloseable {
   private final PendingSubmissions pending;
   private final LogRoute route;
   private final ReadPoints readPoints;
+  private final RaftCounters counters;
   private final Leadership leadership;
   private final LeadershipService leadershipService;
   private final MemberChanges changes;
@@ -114,9 +117,11 @@ public final class RaftMember implements LocalMember, AutoCloseable {
     this.peers = survey;
     CatchUp catchUp =
         new CatchUp(raft.waits(), this::appliedIndex, division::commitIndex, division::catchUp);
-    ReadIndexes indexes = new ReadIndexes(new ReadIndexQuorum(division, survey));
+    ReadIndexes indexes = new ReadIndexes(new ReadIndexQuorum(division, survey::askForTerms));
     ReadRounds rounds = new ReadRounds(division, client, indexes, catchUp, stateMachine::applied);
     this.readPoints = ReadPoints.overlapping(rounds::round);
+    this.counters =
+        new RaftCounters(division, client, catchUp, stateMachine::read, setup.ports().ticker());
     InstantSource wall = () -> Instant.ofEpochMilli(setup.ports().self().clockMillis());
     this.watches =
         new MemberWatches(setup, division, stateMachine, peerHealth, raft.membership(), wall);
@@ -179,6 +184,7 @@ public final class RaftMember implements LocalMember, AutoCloseable {
                 submitter,
                 new LeaderClocks(division.self(), clocks, submitter::submit, wall, ticker),
                 indexes,
+                counters,
                 catchUp,
                 leadership,
                 changes,
@@ -201,7 +207,8 @@ public final class RaftMember implements LocalMember, AutoCloseable {
     try {
       raft.start(setup.identity());
       RaftMember member = new RaftMember(setup, raft);
-      member.watches.start(member.pending, member.leadershipService, member.archiver);
+      member.watches.start(
+          member.pending, member.counters, member.leadershipService, member.archiver);
       started = true;
       return member;
     } finally {
@@ -354,6 +361,16 @@ public final class RaftMember implements LocalMember, AutoCloseable {
   @Override
   public CompletableFuture<ReadPoint> readPoint(long timeoutMillis) {
     return readPoints.read(timeoutMillis);
+  }
+
+  @Override
+  public OrderedCounters counters() {
+    return counters.rounds();
+  }
+
+  @Override
+  public void reserveCountersWith(Proposer proposer) {
+    counters.held().reserveWith(proposer);
   }
 
   @Override

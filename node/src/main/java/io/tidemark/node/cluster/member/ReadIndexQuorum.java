@@ -1,14 +1,16 @@
 package io.tidemark.node.cluster.member;
 
 import io.tidemark.core.value.NodeName;
-import io.tidemark.node.cluster.exchange.Inquiry;
 import io.tidemark.node.cluster.read.ReadIndexes;
+import java.util.Map;
 import java.util.Set;
-import java.util.SortedMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.LongFunction;
 
-/** Confirms read indexes through the local Raft server and status requests to the other voters. */
-record ReadIndexQuorum(Division division, PeerSurvey survey) implements ReadIndexes.Raft {
+/** Confirms read indexes through the local Raft server and requests to the other voters. */
+record ReadIndexQuorum(
+    Division division, LongFunction<Map<NodeName, CompletableFuture<Long>>> terms)
+    implements ReadIndexes.Raft {
 
   @Override
   public NodeName self() {
@@ -36,8 +38,7 @@ record ReadIndexQuorum(Division division, PeerSurvey survey) implements ReadInde
   }
 
   @Override
-  public SortedMap<NodeName, CompletableFuture<Inquiry.Response>> inquireOthers(
-      long timeoutMillis) {
-    return survey.inquireOthers(timeoutMillis);
+  public Map<NodeName, CompletableFuture<Long>> askForTerms(long timeoutMillis) {
+    return terms.apply(timeoutMillis);
   }
 }

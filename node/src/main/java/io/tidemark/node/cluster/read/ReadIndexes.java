@@ -1,12 +1,10 @@
 package io.tidemark.node.cluster.read;
 
 import io.tidemark.core.value.NodeName;
-import io.tidemark.node.cluster.exchange.Inquiry;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.SortedMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 
@@ -45,8 +43,8 @@ public final class ReadIndexes {
 
     boolean isMajority(Set<NodeName> members);
 
-    /** Requests the status of every other voter. A future fails if its voter does not respond. */
-    SortedMap<NodeName, CompletableFuture<Inquiry.Response>> inquireOthers(long timeoutMillis);
+    /** Asks every other voter for its term. A future fails or is negative if a voter has none. */
+    Map<NodeName, CompletableFuture<Long>> askForTerms(long timeoutMillis);
   }
 
   public ReadIndexes(Raft raft) {
@@ -55,6 +53,15 @@ public final class ReadIndexes {
 
   /** Completes normally, within the timeout, with an index or {@link #UNCONFIRMED}. */
   public CompletableFuture<Long> confirm(long timeoutMillis) {
+    return confirm(timeoutMillis, Map.of());
+  }
+
+  /**
+   * Like {@link #confirm(long)}.
+   *
+   * @param votes terms that members have read after the read began
+   */
+  public CompletableFuture<Long> confirm(long timeoutMillis, Map<NodeName, Long> votes) {
     long term = raft.term();
     boolean isLeaderReady = raft.isLeaderReady();
     // Read after the readiness check: a leader that has not committed in its term may not know
@@ -65,26 +72,28 @@ public final class ReadIndexes {
     }
     Set<NodeName> confirmed = ConcurrentHashMap.newKeySet();
     confirmed.add(raft.self());
+    votes.forEach(
+        (voter, itsTerm) -> {
+          if (confirms(itsTerm, term)) {
+            confirmed.add(voter);
+          }
+        });
     CompletableFuture<Long> result = new CompletableFuture<>();
     if (raft.isMajority(confirmed)) {
       result.complete(commitIndex);
       return result;
     }
-    SortedMap<NodeName, CompletableFuture<Inquiry.Response>> inquiries =
-        raft.inquireOthers(timeoutMillis);
+    Map<NodeName, CompletableFuture<Long>> inquiries = raft.askForTerms(timeoutMillis);
     // Wait for the counting stages rather than for the responses. Dependents of one future run
-    // in no fixed order,
-    // so the last response could be counted too late.
+    // in no fixed order, so the last response could be counted too late.
     List<CompletableFuture<?>> counted = new ArrayList<>();
-    for (Map.Entry<NodeName, CompletableFuture<Inquiry.Response>> inquiry : inquiries.entrySet()) {
+    for (Map.Entry<NodeName, CompletableFuture<Long>> inquiry : inquiries.entrySet()) {
       counted.add(
           inquiry
               .getValue()
               .thenAccept(
-                  response -> {
-                    // Term -1 is a voter that is not running Raft yet and has not read its term
-                    // from disk.
-                    if (response.term() >= 0 && response.term() <= term) {
+                  itsTerm -> {
+                    if (confirms(itsTerm, term)) {
                       confirmed.add(inquiry.getKey());
                       if (raft.isMajority(confirmed) && raft.term() == term) {
                         result.complete(commitIndex);
@@ -96,5 +105,10 @@ public final class ReadIndexes {
         CompletableFuture.allOf(counted.toArray(CompletableFuture[]::new))
             .whenComplete((done, thrown) -> result.complete(UNCONFIRMED));
     return result;
+  }
+
+  /** Term -1 is a voter that is not running Raft yet, and has not read its term from disk. */
+  private static boolean confirms(long voterTerm, long leaderTerm) {
+    return voterTerm >= 0 && voterTerm <= leaderTerm;
   }
 }

@@ -9,6 +9,7 @@ import io.tidemark.core.namespace.Kind;
 import io.tidemark.core.namespace.NamespaceRecord;
 import io.tidemark.core.namespace.SequenceRule;
 import io.tidemark.core.value.DocumentDetails;
+import io.tidemark.core.value.IdRange;
 import io.tidemark.core.value.PeriodLabel;
 import io.tidemark.node.issue.period.PeriodCalendar;
 import io.tidemark.node.issue.period.PeriodSpan;
@@ -22,28 +23,35 @@ import io.tidemark.node.issue.support.Replenishment;
 import io.tidemark.node.issue.support.ReservationResult;
 import io.tidemark.node.issue.support.SequencePrinter;
 import io.tidemark.node.log.Proposal;
+import io.tidemark.node.log.counter.CounterRequest.Take;
+import io.tidemark.node.log.counter.CounterValues;
+import io.tidemark.node.log.counter.OrderedCounters;
 import io.tidemark.node.service.IdText;
 import io.tidemark.node.service.request.Problem;
 import io.tidemark.node.service.request.RequestContext;
 import io.tidemark.node.service.request.Result;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Issues a sequence in mode {@code monotonic}. Requests that arrive together share one reservation,
- * which is proposed after they arrived.
+ * Issues a sequence in mode {@code monotonic}. Requests that arrive together share one reservation.
+ * It comes from the {@linkplain OrderedCounters leader's memory}, or else from the log.
  *
  * <ol>
- *   <li>A request gets values only from a reservation proposed after its arrival. By log order, an
- *       ID requested after another was received is therefore larger, on any node.
+ *   <li>A request gets values only from a reservation that began after its arrival. Both kinds are
+ *       linearizable, so an ID requested after another was received is larger, on any node.
  *   <li>At most one reservation is in flight.
  *   <li>Requests usually wait without a thread ({@link #join}). They are completed once the next
  *       reservation is in flight. Anything unusual falls back to {@link #issue}.
  * </ol>
  */
 public final class MonotonicGenerator implements IdGenerator {
+
+  /** How long after the leader has declined the log is used without asking it. */
+  private static final long DECLINED_NANOS = TimeUnit.SECONDS.toNanos(1);
 
   private final NamespaceRecord namespace;
   private final SequenceRule rule;
@@ -54,6 +62,10 @@ public final class MonotonicGenerator implements IdGenerator {
   private final MonotonicRequests requests;
   private volatile boolean dropped;
   private volatile boolean stale;
+  private volatile long askLeaderFromNanos;
+
+  /** Whether the leader may hold values. That never ends, because levels only rise. */
+  private volatile boolean covered;
 
   /** The last line known to be exhausted. An exhausted line stays exhausted. */
   private volatile @Nullable PeriodLabel usedUp;
@@ -77,6 +89,7 @@ public final class MonotonicGenerator implements IdGenerator {
             .printing()
             .of(namespace.tenant(), namespace.name(), rule)
             .datedBy(context.periodClock()::millis, calendar, rule);
+    this.askLeaderFromNanos = context.ticker().nanos();
     this.requests = new MonotonicRequests(namespace.name(), this.rule);
     this.replenishment =
         new Replenishment(Kind.SEQUENCE, context, this::reserve, this::completeJoined);
@@ -208,6 +221,35 @@ public final class MonotonicGenerator implements IdGenerator {
       return null;
     }
     PeriodSpan span = present();
+    if (!asksLeader()) {
+      return propose(span, group);
+    }
+    Take take =
+        new Take(
+            namespace.key(), span.label(), namespace.generation(), span.proposed(), group.count());
+    return context
+        .counters()
+        .submit(take)
+        .thenCompose(
+            response -> {
+              if (response.isEmpty()) {
+                askLeaderFromNanos = context.ticker().nanos() + DECLINED_NANOS;
+                return propose(span, group);
+              }
+              CounterValues values = response.get();
+              return CompletableFuture.completedFuture(
+                  assign(span, group, values.range(), values.replicatedMillis()));
+            });
+  }
+
+  private boolean asksLeader() {
+    if (!covered) {
+      covered = OrderedCounters.cover(rule, context.applied().featureLevel());
+    }
+    return covered && context.ticker().nanos() - askLeaderFromNanos >= 0;
+  }
+
+  private CompletableFuture<ReservationResult> propose(PeriodSpan span, Group group) {
     Command command =
         new LineCommand.ReserveRange(
             namespace.name(),
@@ -224,20 +266,25 @@ public final class MonotonicGenerator implements IdGenerator {
         .thenApply(proposal -> conclude(proposal, span, group));
   }
 
+  private ReservationResult assign(
+      PeriodSpan span, Group group, IdRange range, long replicatedMillis) {
+    context.periodClock().observe(replicatedMillis); // No ID is dated before its reservation.
+    if (rule.remainingFrom(range.end()) == 0) {
+      usedUp = span.label();
+    }
+    requests.assign(group, span, range);
+    return new ReservationResult.Held();
+  }
+
   private ReservationResult conclude(Proposal proposal, PeriodSpan span, Group group) {
     if (proposal instanceof Proposal.Decided(_, LineOutcome.RangeReserved reserved, long time)) {
-      context.periodClock().observe(time); // No ID is dated before its reservation.
-      if (rule.remainingFrom(reserved.range().end()) == 0) {
-        usedUp = span.label();
-      }
-      requests.assign(group, span, reserved.range());
-      return new ReservationResult.Held();
+      return assign(span, group, reserved.range(), time);
     }
     if (ReservationResult.isOutsidePeriod(proposal, context.periodClock())
         && !present().label().equals(span.label())) {
       requests.putBack(group);
-      return new ReservationResult
-          .Held(); // The period ended in flight; retry on the next period's line.
+      // The period ended in flight; retry on the next period's line.
+      return new ReservationResult.Held();
     }
     if (proposal instanceof Proposal.Decided(_, Outcome.Rejected rejected, _)
         && rejected.reason() == RejectionReason.SEQUENCE_EXHAUSTED) {

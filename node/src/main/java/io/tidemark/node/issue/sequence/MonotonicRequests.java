@@ -7,6 +7,7 @@ import io.tidemark.node.issue.period.PeriodSpan;
 import io.tidemark.node.issue.support.RangePool;
 import io.tidemark.node.issue.support.ReservationResult;
 import io.tidemark.node.issue.support.SequencePrinter;
+import io.tidemark.node.log.counter.CounterRequest;
 import io.tidemark.node.service.IdText;
 import io.tidemark.node.service.request.Problem;
 import io.tidemark.node.service.request.Result;
@@ -124,7 +125,7 @@ final class MonotonicRequests {
     long fewest = Long.MAX_VALUE;
     while (!arrived.isEmpty()) {
       PendingRequest request = arrived.getFirst();
-      if (!group.isEmpty() && count + request.count > rule.rangeSize().max()) {
+      if (!group.isEmpty() && count + request.count > CounterRequest.Take.COUNT_MAX) {
         break;
       }
       group.add(arrived.removeFirst());

@@ -13,4 +13,7 @@ public interface AppliedState {
    * applied a higher one.
    */
   long highWaterMark(LineKey line);
+
+  /** Returns the feature level of the cluster. */
+  int featureLevel();
 }

@@ -11,6 +11,7 @@ import io.tidemark.node.log.DiskGuard;
 import io.tidemark.node.log.LeaderTracker;
 import io.tidemark.node.log.Proposer;
 import io.tidemark.node.log.TenantShares;
+import io.tidemark.node.log.counter.OrderedCounters;
 import java.time.InstantSource;
 
 /**
@@ -32,6 +33,7 @@ public record IssuingContext(
     IncarnationNumber incarnation,
     InstanceField instanceField,
     Proposer proposer,
+    OrderedCounters counters,
     LeaderTracker leaderTracker,
     FaultHandler faults,
     NodeLimits limits,

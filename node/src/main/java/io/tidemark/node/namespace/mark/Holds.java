@@ -96,6 +96,6 @@ record Holds(ClusterState state, LineEnds ends) {
         throw LastId.invalid(last.id(), "can't have been issued: " + invalid);
       }
     }
-    return lasts.stream().map(last -> ends.after(view, namespace, last)).toList();
+    return lasts.stream().map(last -> ends.after(view, namespace, last, last.mark())).toList();
   }
 }

@@ -63,15 +63,15 @@ public final class LineEnds {
         printing.nextId(view, namespace, series, key.label(), mark));
   }
 
-  /** Returns the line of an ID as it is once the mark is set after that ID. */
-  MarkService.LineEnd after(View view, NamespaceRecord namespace, LastId last) {
+  /** Returns the line of an ID as it is once it has this mark, which is after that ID. */
+  MarkService.LineEnd after(View view, NamespaceRecord namespace, LastId last, long mark) {
     PeriodLabel label = last.span().label();
     return of(
         last.series(),
         label,
         last.id(),
-        last.mark(),
-        printing.nextId(view, namespace, last.details().series(), label, last.mark()));
+        mark,
+        printing.nextId(view, namespace, last.details().series(), label, mark));
   }
 
   private static MarkService.LineEnd of(

@@ -18,6 +18,7 @@ import io.tidemark.core.register.RegisterOutcome;
 import io.tidemark.core.restore.RestoreCommand.ResumeMatching;
 import io.tidemark.core.state.View;
 import io.tidemark.core.value.FieldFault;
+import io.tidemark.core.value.IdRange;
 import io.tidemark.core.value.NamespaceName;
 import io.tidemark.core.value.NodeName;
 import io.tidemark.core.value.PeriodLabel;
@@ -42,6 +43,7 @@ import java.time.LocalDate;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.LongFunction;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -65,6 +67,7 @@ public final class MarkService {
   private final ClientCommands commands;
   private final Peers peers;
   private final ClusterState state;
+  private final LeaderRanges leader;
   private final TenantShares shares;
   private final DiskGuard disk;
   private final InstantSource wall;
@@ -77,6 +80,7 @@ public final class MarkService {
       ClientCommands commands,
       Peers peers,
       ClusterState state,
+      LeaderRanges leader,
       TenantShares shares,
       DiskGuard disk,
       InstantSource wall,
@@ -84,6 +88,7 @@ public final class MarkService {
     this.commands = commands;
     this.peers = peers;
     this.state = state;
+    this.leader = leader;
     this.shares = shares;
     this.disk = disk;
     this.wall = wall;
@@ -101,9 +106,18 @@ public final class MarkService {
   public Raised raise(
       RequestContext context, NamespaceName name, Raise raise, @Nullable String key) {
     Raising raising = raising(context, name, raise);
-    Command command =
-        key == null ? raising.command() : idempotent(context, key, name, raise, raising.command());
-    var committed = commands.untilDecided(context, command, Outcome.class);
+    LongFunction<Command> move = raising.command();
+    LongFunction<Command> command =
+        key == null
+            ? move
+            : to -> idempotent(context, key, name, raise, move.apply(raise.to()), move.apply(to));
+    var committed =
+        leader.moveMark(
+            raising.namespace(),
+            raising.label(),
+            raise.to(),
+            /* dryRun= */ false,
+            to -> commands.untilDecided(context, command.apply(to), Outcome.class));
     List<NodeName> applied = peers.applied(committed.position(), IN_FORCE_MILLIS_MAX).join();
     raising =
         raising.unconfirmedBy(
@@ -114,6 +128,11 @@ public final class MarkService {
         : raised(raise, raising, (HighWaterMarkRaised) committed.outcome(), false);
   }
 
+  /** See {@link LeaderRanges#unissued}. */
+  public Optional<IdRange> unissued(NamespaceRecord namespace) {
+    return leader.unissued(namespace, PeriodLabel.NONE);
+  }
+
   /** See {@link LastRaise#below}. */
   public Optional<GapRecord> lastRaise(NamespaceRecord namespace, long mark) {
     return state.readLocal(view -> Optional.ofNullable(LastRaise.below(view, namespace, mark)));
@@ -122,15 +141,24 @@ public final class MarkService {
   /** Returns or throws what {@link #raise} would, and changes nothing. */
   public Raised previewRaise(RequestContext context, NamespaceName name, Raise raise) {
     Raising raising = raising(context, name, raise);
-    return raised(raise, raising, dryRun(context, raising.command()), false);
+    HighWaterMarkRaised outcome =
+        leader.moveMark(
+            raising.namespace(),
+            raising.label(),
+            raise.to(),
+            /* dryRun= */ true,
+            to -> dryRun(context, raising.command().apply(to)));
+    return raised(raise, raising, outcome, false);
   }
 
   /**
    * A raise that is ready to propose. Its namespace may be missing, because a retry is replayed
    * even after a deletion.
+   *
+   * @param command creates the command for a new mark
    */
   private record Raising(
-      Command command,
+      LongFunction<Command> command,
       @Nullable NamespaceRecord namespace,
       String series,
       PeriodLabel label,
@@ -222,22 +250,23 @@ public final class MarkService {
     if (isPlain(raise)) {
       NamespaceRecord namespace = StoredNamespaces.find(view, tenant, name);
       PeriodSpan span = spanOf(namespace, name, raise.period());
-      Command command =
-          new LineCommand.RaiseHighWaterMark(name, span.label(), raise.to(), span.proposed());
+      LongFunction<Command> command =
+          to -> new LineCommand.RaiseHighWaterMark(name, span.label(), to, span.proposed());
       return new Raising(command, namespace, "", span.label(), opaqueWarning(namespace).toList());
     }
     NamespaceRecord namespace = StoredNamespaces.require(view, tenant, name);
     PeriodSpan span = spanOf(namespace, name, raise.period());
-    Command command =
-        new LineCommand.SkipValues(
-            name,
-            namespace.generation(),
-            raise.series(),
-            span.label(),
-            span.proposed(),
-            raise.to(),
-            GapRecord.Cause.RAISED,
-            raise.reason());
+    LongFunction<Command> command =
+        to ->
+            new LineCommand.SkipValues(
+                name,
+                namespace.generation(),
+                raise.series(),
+                span.label(),
+                span.proposed(),
+                to,
+                GapRecord.Cause.RAISED,
+                raise.reason());
     String series = Lines.areBySeries(namespace) ? raise.series() : "";
     return new Raising(
         command,
@@ -283,12 +312,17 @@ public final class MarkService {
   }
 
   private static Command idempotent(
-      RequestContext context, String key, NamespaceName name, Raise raise, Command command) {
+      RequestContext context,
+      String key,
+      NamespaceName name,
+      Raise raise,
+      Command requested,
+      Command command) {
     // Stored fingerprints contain the text of the plain command. The other one has the generation,
     // which may change between a request and its retry.
     List<String> fingerprint =
-        command instanceof LineCommand.RaiseHighWaterMark
-            ? List.of(command.toString())
+        requested instanceof LineCommand.RaiseHighWaterMark
+            ? List.of(requested.toString())
             : List.of(
                 name.value(),
                 raise.period().orElse(""),
@@ -307,16 +341,11 @@ public final class MarkService {
    * @param reason shown in the gap report; may be empty
    */
   public Moved continueAfter(RequestContext context, NamespaceName name, String id, String reason) {
-    return continueAfter(
-        context, name, id, reason, command -> move(context, command, HighWaterMarkRaised.class));
+    return continueAfter(context, name, id, reason, /* dryRun= */ false);
   }
 
   private Moved continueAfter(
-      RequestContext context,
-      NamespaceName name,
-      String id,
-      String reason,
-      Function<Command, HighWaterMarkRaised> apply) {
+      RequestContext context, NamespaceName name, String id, String reason, boolean dryRun) {
     commands.requireReady();
     NamespaceRecord namespace =
         state.read(view -> StoredNamespaces.require(view, context.tenant(), name));
@@ -330,17 +359,17 @@ public final class MarkService {
           "is longer than the max_length of %d characters; check the ID, or raise max_length"
               .formatted(rule.numbering().maxLength()));
     }
-    Command command =
-        new LineCommand.SkipValues(
-            name,
-            namespace.generation(),
-            last.series(),
-            last.span().label(),
-            last.span().proposed(),
-            last.mark(),
-            GapRecord.Cause.EXTERNAL,
-            reason);
-    LineEnd line = state.readLocal(view -> ends.after(view, namespace, last));
+    LongFunction<Command> command =
+        mark ->
+            new LineCommand.SkipValues(
+                name,
+                namespace.generation(),
+                last.series(),
+                last.span().label(),
+                last.span().proposed(),
+                mark,
+                GapRecord.Cause.EXTERNAL,
+                reason);
     List<String> warnings =
         state.readLocal(
             view ->
@@ -351,7 +380,22 @@ public final class MarkService {
                     .flatMap(Function.identity())
                     .toList());
     try {
-      return new Moved(apply.apply(command).from(), line, warnings);
+      PeriodLabel label = last.span().label();
+      // Unlike a raise, it may name the value that is next anyway.
+      HighWaterMarkRaised moved =
+          leader.unissued(namespace, label).filter(held -> held.first() == last.mark()).isPresent()
+              ? new HighWaterMarkRaised(last.mark(), last.mark())
+              : leader.moveMark(
+                  namespace,
+                  label,
+                  last.mark(),
+                  dryRun,
+                  mark ->
+                      dryRun
+                          ? dryRun(context, command.apply(mark))
+                          : move(context, command.apply(mark), HighWaterMarkRaised.class));
+      LineEnd line = state.readLocal(view -> ends.after(view, namespace, last, moved.to()));
+      return new Moved(moved.from(), line, warnings);
     } catch (ProblemException e) {
       throw e.isRefusal(Problem.Code.MARK_NOT_RAISED)
           ? ProblemException.refused(Problem.Code.MARK_NOT_RAISED, e.problem().detail() + WAY_BACK)
@@ -361,7 +405,7 @@ public final class MarkService {
 
   /** Returns or throws what {@link #continueAfter} would, and changes nothing. */
   public Moved previewContinue(RequestContext context, NamespaceName name, String id) {
-    return continueAfter(context, name, id, "", command -> dryRun(context, command));
+    return continueAfter(context, name, id, "", /* dryRun= */ true);
   }
 
   private HighWaterMarkRaised dryRun(RequestContext context, Command command) {

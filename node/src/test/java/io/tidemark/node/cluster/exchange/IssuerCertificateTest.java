@@ -117,7 +117,7 @@ final class IssuerCertificateTest {
             .map(method -> String.valueOf(method.getBareMethodName()))
             .sorted()
             .toList();
-    assertEquals(List.of("IssuerPoll", "IssuerPropose", "IssuerWatch"), allowed);
+    assertEquals(List.of("Counters", "IssuerPoll", "IssuerPropose", "IssuerWatch"), allowed);
   }
 
   @Test

@@ -123,7 +123,7 @@ class PeerIdentityTest {
   void aResponseThatNamesNoSenderCountsForNobody() throws IOException {
     server =
         NettyServerBuilder.forAddress(new InetSocketAddress("127.0.0.1", address.port()))
-            .addService(ExchangeService.definition(new NamedExchange("n2", OURS)))
+            .addService(ExchangeService.definition(new NamedExchange("n2", OURS), sender))
             .build()
             .start();
     CompletionException e = assertThrows(CompletionException.class, () -> applied(N2));

@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import io.tidemark.core.value.NodeName;
-import io.tidemark.node.cluster.exchange.Inquiry;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -89,21 +88,18 @@ class ReadIndexesTest {
     boolean leaderReady = true;
     long term = 5;
     int voters = 3;
-    private SortedMap<NodeName, CompletableFuture<Inquiry.Response>> inquiries = new TreeMap<>();
+    private SortedMap<NodeName, CompletableFuture<Long>> inquiries = new TreeMap<>();
 
     void respond(String voter, long itsTerm) {
-      inquiry(voter)
-          .complete(
-              new Inquiry.Response(
-                  "c", "h:1", "follower", null, itsTerm, 0, 0, "test", "", 0, null, null));
+      inquiry(voter).complete(itsTerm);
     }
 
     void fail(String voter) {
       inquiry(voter).completeExceptionally(new IllegalStateException("silent"));
     }
 
-    private CompletableFuture<Inquiry.Response> inquiry(String voter) {
-      CompletableFuture<Inquiry.Response> inquiry = inquiries.get(new NodeName(voter));
+    private CompletableFuture<Long> inquiry(String voter) {
+      CompletableFuture<Long> inquiry = inquiries.get(new NodeName(voter));
       if (inquiry == null) {
         throw new IllegalStateException(voter + " was not asked");
       }
@@ -136,8 +132,7 @@ class ReadIndexesTest {
     }
 
     @Override
-    public SortedMap<NodeName, CompletableFuture<Inquiry.Response>> inquireOthers(
-        long timeoutMillis) {
+    public SortedMap<NodeName, CompletableFuture<Long>> askForTerms(long timeoutMillis) {
       inquiries = new TreeMap<>();
       inquiries.put(new NodeName("n2"), new CompletableFuture<>());
       inquiries.put(new NodeName("n3"), new CompletableFuture<>());

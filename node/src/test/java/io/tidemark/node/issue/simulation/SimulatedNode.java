@@ -30,6 +30,7 @@ import io.tidemark.node.log.Proposer;
 import io.tidemark.node.log.QuorumRead;
 import io.tidemark.node.log.TenantShares;
 import io.tidemark.node.log.TestCommands;
+import io.tidemark.node.log.counter.TestCounters;
 import io.tidemark.node.service.IdText;
 import io.tidemark.node.service.IssueRequest;
 import io.tidemark.node.service.IssuedIds;
@@ -122,6 +123,7 @@ final class SimulatedNode implements AppliedState {
             proposer.incarnation(),
             new InstanceField(new byte[InstanceField.KEY_BYTES]),
             proposer,
+            TestCounters.declining(member.store::read),
             leaderTracker,
             this::halt,
             world.limits,
@@ -285,6 +287,11 @@ final class SimulatedNode implements AppliedState {
 
   private @Nullable NamespaceRecord rule(NamespaceKey key) {
     return member.store.read(view -> IssuingRules.find(view, key)).orElse(null);
+  }
+
+  @Override
+  public int featureLevel() {
+    return member.store.read(view -> view.cluster().featureLevel());
   }
 
   @Override

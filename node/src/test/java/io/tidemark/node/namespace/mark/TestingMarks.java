@@ -3,6 +3,7 @@ package io.tidemark.node.namespace.mark;
 import io.tidemark.node.cluster.peer.Peers;
 import io.tidemark.node.issue.TestingNode;
 import io.tidemark.node.log.ClientCommands;
+import io.tidemark.node.log.counter.OrderedCounters;
 import io.tidemark.replica.apply.Trial;
 
 /** Creates the mark service of a testing node. */
@@ -11,6 +12,10 @@ public final class TestingMarks {
   private TestingMarks() {}
 
   public static MarkService of(TestingNode node, Peers peers) {
+    return of(node, peers, node.context.counters());
+  }
+
+  static MarkService of(TestingNode node, Peers peers, OrderedCounters counters) {
     return new MarkService(
         new ClientCommands(
             node.proposer,
@@ -18,6 +23,7 @@ public final class TestingMarks {
             entry -> node.log.store().read(view -> Trial.apply(view, entry))),
         peers,
         node.state,
+        new LeaderRanges(counters, node.state, node.leaderTracker),
         node.context.shares(),
         node.context.disk(),
         node.clock,

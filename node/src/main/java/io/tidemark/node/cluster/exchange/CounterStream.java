@@ -1,0 +1,172 @@
+package io.tidemark.node.cluster.exchange;
+
+import io.tidemark.clock.Ticker;
+import io.tidemark.node.cluster.exchange.CounterFrames.Item;
+import io.tidemark.node.cluster.exchange.CounterFrames.Request;
+import io.tidemark.node.cluster.exchange.CounterFrames.Response;
+import io.tidemark.node.log.counter.CounterCall;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
+import org.apache.ratis.thirdparty.io.grpc.ClientCall;
+import org.apache.ratis.thirdparty.io.grpc.Metadata;
+import org.apache.ratis.thirdparty.io.grpc.Status;
+
+/**
+ * One lasting call to a peer, which carries groups of counter requests. A unary call costs about as
+ * much as a write to the log. Responses arrive on gRPC's event loop. Once the stream has ended, it
+ * declines everything. Thread-safe.
+ */
+final class CounterStream extends ClientCall.Listener<Response> {
+
+  /** Far more than a healthy peer lags behind. */
+  private static final int UNANSWERED_MAX = 256;
+
+  private static final long SILENT_NANOS_MAX = TimeUnit.SECONDS.toNanos(2);
+  private static final long RESERVING_NANOS_MAX = TimeUnit.SECONDS.toNanos(10);
+
+  /** How long after its end a stream is replaced, so that a dead peer costs little. */
+  private static final long REOPEN_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
+
+  private final ClientCall<Request, Response> call;
+  private final Predicate<Metadata> isAddressee;
+  private final Ticker ticker;
+  private final Map<Long, Group> pending = new LinkedHashMap<>();
+  private Metadata headers = new Metadata();
+  private long nextId;
+  private int unanswered;
+  private boolean ended;
+  private long endedNanos;
+
+  private static final class Group {
+    final List<CounterCall> calls;
+    final long sentNanos;
+    final CompletableFuture<Long> term = new CompletableFuture<>();
+    boolean answered;
+    int resultsMissing;
+
+    Group(List<CounterCall> calls, long sentNanos) {
+      this.calls = calls;
+      this.sentNanos = sentNanos;
+      this.resultsMissing = calls.size();
+    }
+
+    void abandon() {
+      calls.forEach(CounterCall::decline);
+      term.complete(CounterFrames.NO_TERM);
+    }
+  }
+
+  /**
+   * @param isAddressee judges the responder by its headers. It is asked for every response, because
+   *     the member may have been replaced since
+   */
+  CounterStream(
+      ClientCall<Request, Response> call, Predicate<Metadata> isAddressee, Ticker ticker) {
+    this.call = call;
+    this.isAddressee = isAddressee;
+    this.ticker = ticker;
+  }
+
+  synchronized void start(Metadata requestHeaders) {
+    call.start(this, requestHeaders);
+    if (!ended) {
+      call.request(Integer.MAX_VALUE);
+    }
+  }
+
+  /** See {@link CounterStreams#send}. */
+  CompletableFuture<Long> send(long term, List<CounterCall> calls) {
+    Group group = new Group(calls, ticker.nanos());
+    List<Item> items = calls.stream().map(each -> Item.of(each.request())).toList();
+    synchronized (this) {
+      if (!ended && unanswered < UNANSWERED_MAX) {
+        unanswered++;
+        pending.put(nextId, group);
+        call.sendMessage(new Request(nextId++, term, items));
+        return group.term;
+      }
+    }
+    group.abandon();
+    return group.term;
+  }
+
+  /**
+   * Ends the stream if its peer is too slow.
+   *
+   * @param isDestination whether requests should still go to this peer
+   */
+  void poll(boolean isDestination) {
+    long now = ticker.nanos();
+    boolean hopeless;
+    synchronized (this) {
+      hopeless =
+          pending.values().stream()
+              .anyMatch(
+                  group ->
+                      (!isDestination && !group.calls.isEmpty())
+                          || now - group.sentNanos
+                              > (group.answered ? RESERVING_NANOS_MAX : SILENT_NANOS_MAX));
+    }
+    if (hopeless) {
+      end();
+    }
+  }
+
+  synchronized boolean isReplaceable() {
+    return ended && ticker.nanos() - endedNanos >= REOPEN_NANOS;
+  }
+
+  void end() {
+    List<Group> abandoned;
+    synchronized (this) {
+      if (ended) {
+        return;
+      }
+      ended = true;
+      endedNanos = ticker.nanos();
+      abandoned = List.copyOf(pending.values());
+      pending.clear();
+      call.cancel("the stream is no longer used", null);
+    }
+    abandoned.forEach(Group::abandon);
+  }
+
+  @Override
+  public void onHeaders(Metadata received) {
+    headers = received;
+  }
+
+  @Override
+  public void onMessage(Response response) {
+    if (!isAddressee.test(headers)) {
+      end();
+      return;
+    }
+    Group group;
+    synchronized (this) {
+      group = pending.get(response.id());
+      if (group == null) {
+        return;
+      }
+      unanswered -= group.answered ? 0 : 1;
+      group.answered = true;
+      group.resultsMissing -= response.results().size();
+      if (group.resultsMissing == 0) {
+        pending.remove(response.id());
+      }
+    }
+    for (CounterFrames.Result result : response.results()) {
+      group.calls.get(result.index()).response().complete(result.toResponse());
+    }
+    group.term.complete(response.term());
+  }
+
+  @Override
+  public void onClose(Status status, Metadata trailers) {
+    end();
+  }
+}

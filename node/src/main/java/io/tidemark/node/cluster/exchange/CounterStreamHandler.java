@@ -1,0 +1,137 @@
+package io.tidemark.node.cluster.exchange;
+
+import io.tidemark.core.value.NodeName;
+import io.tidemark.node.cluster.counter.CounterRounds;
+import io.tidemark.node.cluster.exchange.CounterFrames.Request;
+import io.tidemark.node.cluster.exchange.CounterFrames.Response;
+import io.tidemark.node.cluster.exchange.CounterFrames.Result;
+import io.tidemark.node.cluster.tls.PeerTransport;
+import io.tidemark.node.log.counter.CounterCall;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import org.apache.ratis.thirdparty.io.grpc.Metadata;
+import org.apache.ratis.thirdparty.io.grpc.ServerCall;
+import org.apache.ratis.thirdparty.io.grpc.ServerCallHandler;
+import org.apache.ratis.thirdparty.io.grpc.Status;
+import org.jspecify.annotations.Nullable;
+
+/** The addressee's end of one {@link CounterStream}. It runs on gRPC's event loop. */
+final class CounterStreamHandler extends ServerCall.Listener<Request> {
+
+  /** How many groups of a stream may be in their round, or have an unsent response. */
+  private static final int GROUPS_MAX = 64;
+
+  private final ServerCall<Request, Response> call;
+  private final Metadata headers;
+  private final CounterExchange exchange;
+  private final PeerIdentity identity;
+  private final boolean isFromIssuer;
+
+  /** The member that the connection's certificate names; null without TLS. */
+  private final @Nullable NodeName certified;
+
+  private int finishedGroups;
+  private boolean closed;
+
+  private CounterStreamHandler(
+      ServerCall<Request, Response> call,
+      Metadata headers,
+      CounterExchange exchange,
+      PeerIdentity identity) {
+    this.call = call;
+    this.headers = headers;
+    this.exchange = exchange;
+    this.identity = identity;
+    this.isFromIssuer = PeerTransport.isFromIssuer(call.getAttributes());
+    this.certified = PeerTransport.callerOf(call.getAttributes()).orElse(null);
+  }
+
+  static ServerCallHandler<Request, Response> of(PeerExchange peers, PeerIdentity identity) {
+    return (call, headers) -> {
+      CounterExchange exchange = peers.counters();
+      if (exchange == null) {
+        call.close(Status.UNAVAILABLE.withDescription("Raft is not running yet"), new Metadata());
+        return new ServerCall.Listener<>() {};
+      }
+      call.sendHeaders(new Metadata());
+      call.request(GROUPS_MAX);
+      return new CounterStreamHandler(call, headers, exchange, identity);
+    };
+  }
+
+  @Override
+  public void onMessage(Request request) {
+    if (request.items().size() > CounterRounds.CALLS_MAX) {
+      throw new IllegalArgumentException("a group has too many requests");
+    }
+    List<CounterCall> group =
+        request.items().stream().map(item -> new CounterCall(item.toRequest())).toList();
+    if (isFromIssuer
+        && request.items().stream().anyMatch(item -> item.kind() != CounterFrames.Kind.TAKE)) {
+      throw new IllegalArgumentException("an issuer may only take values");
+    }
+    CompletableFuture<?> round;
+    if (group.isEmpty()) {
+      round = CompletableFuture.completedFuture(null);
+    } else if (isFromIssuer || request.term() == CounterFrames.NO_TERM) {
+      round = exchange.send(group);
+    } else {
+      round = exchange.serve(group, voteOf(request));
+    }
+    var _ = round.whenComplete((_, _) -> respond(request.id(), group));
+  }
+
+  /** A process that was removed, or a name that the certificate lacks, has no vote. */
+  private Map<NodeName, Long> voteOf(Request request) {
+    NodeName sender = identity.memberThatSigned(headers);
+    return sender != null && (certified == null || certified.equals(sender))
+        ? Map.of(sender, request.term())
+        : Map.of();
+  }
+
+  private void respond(long id, List<CounterCall> group) {
+    List<Result> ready = new ArrayList<>();
+    for (int i = 0; i < group.size(); i++) {
+      int index = i;
+      var response = group.get(i).response();
+      if (response.isDone()) {
+        ready.add(Result.of(index, response.join()));
+      } else {
+        var _ = response.thenAccept(late -> send(id, List.of(Result.of(index, late))));
+      }
+    }
+    synchronized (this) {
+      send(id, ready);
+      finishedGroups++;
+      onReady();
+    }
+  }
+
+  private synchronized void send(long id, List<Result> results) {
+    if (!closed) {
+      call.sendMessage(new Response(id, exchange.term(), results));
+    }
+  }
+
+  /** Accepts further groups only while the sender reads the responses. */
+  @Override
+  public synchronized void onReady() {
+    if (!closed && finishedGroups >= GROUPS_MAX / 4 && call.isReady()) {
+      call.request(finishedGroups);
+      finishedGroups = 0;
+    }
+  }
+
+  @Override
+  public synchronized void onHalfClose() {
+    closed = true;
+    call.close(Status.OK, new Metadata());
+  }
+
+  @Override
+  public synchronized void onCancel() {
+    closed = true;
+  }
+}

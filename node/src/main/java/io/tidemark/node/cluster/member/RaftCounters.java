@@ -1,0 +1,116 @@
+package io.tidemark.node.cluster.member;
+
+import io.tidemark.clock.Ticker;
+import io.tidemark.core.value.NodeName;
+import io.tidemark.node.cluster.counter.CounterRounds;
+import io.tidemark.node.cluster.counter.CounterRoute;
+import io.tidemark.node.cluster.exchange.CounterExchange;
+import io.tidemark.node.cluster.exchange.CounterFrames;
+import io.tidemark.node.cluster.exchange.CounterStreams;
+import io.tidemark.node.cluster.exchange.ExchangeClient;
+import io.tidemark.node.cluster.read.CatchUp;
+import io.tidemark.node.cluster.read.ReadIndexes;
+import io.tidemark.node.config.HostPort;
+import io.tidemark.node.log.StateReader;
+import io.tidemark.node.log.counter.CounterCall;
+import io.tidemark.node.log.counter.LeaderCounters;
+import io.tidemark.node.log.counter.OrderedCounters;
+import io.tidemark.node.support.schedule.Recurring;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ScheduledExecutorService;
+import org.jspecify.annotations.Nullable;
+
+/** Connects the ordered counters to this member's Raft server and to its peers. */
+final class RaftCounters implements CounterRoute.Member, CounterExchange {
+
+  private static final long POLL_MILLIS = 50;
+  private static final long SWEEP_MILLIS = 5_000;
+
+  private final Division division;
+  private final CatchUp catchUp;
+  private final CounterStreams streams;
+  private final LeaderCounters held;
+  private final CounterRoute route;
+  private final CounterRounds rounds;
+
+  RaftCounters(
+      Division division, ExchangeClient client, CatchUp catchUp, StateReader state, Ticker ticker) {
+    this.division = division;
+    this.catchUp = catchUp;
+    this.streams = new CounterStreams(client, ticker);
+    this.held = new LeaderCounters(state, ticker);
+    ReadIndexes indexes = new ReadIndexes(new ReadIndexQuorum(division, _ -> askForTerms()));
+    this.route = new CounterRoute(this, indexes, held, Thread::startVirtualThread);
+    this.rounds = new CounterRounds(route::send, ticker);
+  }
+
+  void watch(ScheduledExecutorService timer) {
+    Recurring.run(timer, "time out counter requests", POLL_MILLIS, () -> streams.poll(leader()));
+    Recurring.run(timer, "forget idle counters", SWEEP_MILLIS, () -> held.sweep(term()));
+  }
+
+  OrderedCounters rounds() {
+    return rounds;
+  }
+
+  LeaderCounters held() {
+    return held;
+  }
+
+  private Map<NodeName, CompletableFuture<Long>> askForTerms() {
+    Map<NodeName, CompletableFuture<Long>> terms = new HashMap<>();
+    NodeName self = self();
+    division
+        .voters()
+        .forEach(
+            (voter, address) -> {
+              if (!voter.equals(self)) {
+                terms.put(voter, streams.send(voter, address, CounterFrames.NO_TERM, List.of()));
+              }
+            });
+    return terms;
+  }
+
+  @Override
+  public NodeName self() {
+    return division.self();
+  }
+
+  @Override
+  public @Nullable NodeName leader() {
+    return division.leader();
+  }
+
+  @Override
+  public long term() {
+    return division.term();
+  }
+
+  @Override
+  public CompletableFuture<Boolean> awaitApplied(long index, long timeoutMillis) {
+    return catchUp.await(index, timeoutMillis);
+  }
+
+  @Override
+  public CompletableFuture<?> forward(NodeName leader, long term, List<CounterCall> group) {
+    HostPort address = division.voters().get(leader);
+    if (address == null) {
+      group.forEach(CounterCall::decline);
+      return CompletableFuture.completedFuture(null);
+    }
+    return streams.send(leader, address, term, group);
+  }
+
+  @Override
+  public CompletableFuture<?> serve(List<CounterCall> group, Map<NodeName, Long> votes) {
+    return route.serve(group, votes);
+  }
+
+  @Override
+  public CompletableFuture<?> send(List<CounterCall> group) {
+    return route.send(group);
+  }
+}

@@ -1,0 +1,21 @@
+package io.tidemark.node.log.counter;
+
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+
+/** A request on its way, and its response, of which only the first counts. */
+public record CounterCall(
+    CounterRequest request, CompletableFuture<Optional<CounterValues>> response) {
+
+  public CounterCall(CounterRequest request) {
+    this(request, new CompletableFuture<>());
+  }
+
+  public void serve(CounterValues values) {
+    response.complete(Optional.of(values));
+  }
+
+  public void decline() {
+    response.complete(Optional.empty());
+  }
+}

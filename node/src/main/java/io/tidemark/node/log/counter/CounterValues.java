@@ -1,0 +1,10 @@
+package io.tidemark.node.log.counter;
+
+import io.tidemark.core.value.IdRange;
+
+/**
+ * The leader's response to a {@link CounterRequest}.
+ *
+ * @param replicatedMillis replicated time when the leader served it
+ */
+public record CounterValues(IdRange range, long replicatedMillis) {}

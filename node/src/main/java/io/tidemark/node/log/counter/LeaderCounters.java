@@ -1,0 +1,104 @@
+package io.tidemark.node.log.counter;
+
+import io.tidemark.clock.Ticker;
+import io.tidemark.core.value.NamespaceKey;
+import io.tidemark.core.value.PeriodLabel;
+import io.tidemark.node.log.Proposal;
+import io.tidemark.node.log.Proposer;
+import io.tidemark.node.log.StateReader;
+import io.tidemark.node.service.request.RequestContext;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicReference;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The counters that this member serves while it leads. No range outlives its term, because another
+ * leader may have reported the mark as the next value. Thread-safe; never blocks.
+ */
+public final class LeaderCounters {
+
+  /** The most lines in memory. Each takes a few hundred bytes. */
+  private static final int LINES_MAX = 100_000;
+
+  private final StateReader state;
+  private final Ticker ticker;
+  private final AtomicReference<Term> current = new AtomicReference<>(new Term(-1, 0));
+  private volatile @Nullable Proposer proposer;
+
+  private record Line(NamespaceKey namespace, PeriodLabel label) {}
+
+  private record Term(long number, long begunNanos, ConcurrentHashMap<Line, LeaderCounter> lines) {
+    Term(long number, long begunNanos) {
+      this(number, begunNanos, new ConcurrentHashMap<>());
+    }
+  }
+
+  public LeaderCounters(StateReader state, Ticker ticker) {
+    this.state = state;
+    this.ticker = ticker;
+  }
+
+  /** Allows reservations, once the process is registered. */
+  public void reserveWith(Proposer registered) {
+    proposer = registered;
+  }
+
+  /**
+   * Serves or declines each call, at once or after a reservation. After the calls arrived, a
+   * majority must have confirmed that this member leads in this term, and the member must have
+   * applied its commit index.
+   */
+  public void serve(long term, List<CounterCall> calls) {
+    Term now = enter(term);
+    for (CounterCall call : calls) {
+      if (now.number() == term) {
+        serve(now, call);
+      } else {
+        call.decline();
+      }
+    }
+  }
+
+  /** Forgets idle lines, and those of earlier terms than this one. Call it every few seconds. */
+  public void sweep(long term) {
+    ConcurrentHashMap<Line, LeaderCounter> lines = enter(term).lines();
+    lines.values().removeIf(counter -> counter.retireIfIdle(lines.size() > LINES_MAX / 2));
+  }
+
+  private Term enter(long term) {
+    return current.updateAndGet(
+        known -> known.number() >= term ? known : new Term(term, ticker.nanos()));
+  }
+
+  private void serve(Term term, CounterCall call) {
+    Line line = new Line(call.request().namespace(), call.request().label());
+    LeaderCounter counter =
+        term.lines().size() < LINES_MAX
+            ? term.lines().computeIfAbsent(line, _ -> create(term, line))
+            : term.lines().get(line);
+    if (counter != null) {
+      counter.submit(call);
+    } else if (call.request() instanceof CounterRequest.Take) {
+      call.decline();
+    } else {
+      create(term, line).submit(call); // A line that isn't in memory holds nothing.
+    }
+  }
+
+  private LeaderCounter create(Term term, Line line) {
+    return new LeaderCounter(
+        line.namespace(),
+        line.label(),
+        state,
+        command -> {
+          Proposer registered = proposer;
+          return registered == null
+              ? CompletableFuture.completedFuture(new Proposal.Refused("the node is starting"))
+              : registered.propose(command, RequestContext.ofNode(line.namespace().tenant()));
+        },
+        ticker,
+        term.begunNanos());
+  }
+}

@@ -1,0 +1,212 @@
+package io.tidemark.node.cluster.exchange;
+
+import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+
+import io.tidemark.core.value.IdRange;
+import io.tidemark.core.value.NodeName;
+import io.tidemark.core.value.PeriodLabel;
+import io.tidemark.core.value.TimeWindow;
+import io.tidemark.node.cluster.member.TestPorts;
+import io.tidemark.node.cluster.tls.PeerTransport;
+import io.tidemark.node.config.HostPort;
+import io.tidemark.node.issue.TestingNode;
+import io.tidemark.node.log.TestingTicker;
+import io.tidemark.node.log.counter.CounterCall;
+import io.tidemark.node.log.counter.CounterRequest;
+import io.tidemark.node.log.counter.CounterValues;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.LinkedBlockingQueue;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/** Counter requests from n2 to n1, over real sockets. */
+@Timeout(60)
+class CounterStreamTest {
+
+  private static final NodeName N1 = new NodeName("n1");
+  private static final NodeName N2 = new NodeName("n2");
+  private static final long TERM = 7;
+  private static final CounterValues VALUES = new CounterValues(new IdRange(5, 25, 10), 99);
+
+  private final TestingTicker ticker = new TestingTicker();
+  private final HostPort address = new HostPort("127.0.0.1", TestPorts.next());
+  private final Member sender = new Member();
+  private final Member addressee = new Member();
+  private final ExchangeClient client =
+      new ExchangeClient(PeerTransport.plaintext(), sender.identity(N2));
+  private final CounterStreams streams = new CounterStreams(client, ticker);
+  private final BlockingQueue<Arrival> arrivals = new LinkedBlockingQueue<>();
+  private ExchangeServer server;
+
+  /**
+   * @param votes null for an issuer's group
+   */
+  private record Arrival(
+      List<CounterCall> group, Map<NodeName, Long> votes, CompletableFuture<Void> round) {}
+
+  @BeforeEach
+  void serve() throws IOException {
+    server =
+        ExchangeServer.start(
+            address, new Receiver(), PeerTransport.plaintext(), addressee.identity(N1));
+  }
+
+  @AfterEach
+  void close() {
+    client.close();
+    server.close();
+  }
+
+  @Test
+  void aGroupIsAnsweredWithoutWaitingForItsReservations() throws Exception {
+    var key = TestingNode.key("orders");
+    List<CounterCall> group =
+        List.of(
+            new CounterCall(
+                new CounterRequest.Take(key, new PeriodLabel("2027"), 3, new TimeWindow(1, 2), 2)),
+            new CounterCall(new CounterRequest.Read(key, PeriodLabel.NONE)),
+            new CounterCall(new CounterRequest.Release(key, PeriodLabel.NONE, 9)));
+    CompletableFuture<Long> term = streams.send(N1, address, 6, group);
+    Arrival arrival = arrivals.take();
+    assertEquals(Map.of(N2, 6L), arrival.votes());
+    assertEquals(
+        group.stream().map(CounterCall::request).toList(),
+        arrival.group().stream().map(CounterCall::request).toList());
+
+    arrival.group().get(1).serve(VALUES);
+    arrival.group().get(2).decline();
+    arrival.round().complete(null);
+    assertEquals(TERM, term.get());
+    assertEquals(Optional.of(VALUES), group.get(1).response().get());
+    assertEquals(Optional.empty(), group.get(2).response().get());
+    assertFalse(group.get(0).response().isDone());
+    arrival.group().get(0).serve(VALUES);
+    assertEquals(Optional.of(VALUES), group.get(0).response().get());
+  }
+
+  @Test
+  void aStreamCarriesAnyNumberOfRounds() {
+    for (int i = 0; i < 500; i++) {
+      assertEquals(TERM, askForTerm(N1));
+    }
+  }
+
+  @Test
+  void anIssuerAndAReplacedProcessHaveNoVote() throws Exception {
+    send(CounterFrames.NO_TERM);
+    assertEquals(null, arrivals.take().votes());
+    send(6);
+    assertEquals(Map.of(N2, 6L), arrivals.take().votes());
+    addressee.othersAdmittedAt = 11;
+    send(6);
+    assertEquals(Map.of(), arrivals.take().votes());
+  }
+
+  @Test
+  void anotherNodeAndAReplacedProcessReportNoTerm() {
+    assertEquals(CounterFrames.NO_TERM, askForTerm(new NodeName("n3")));
+    assertEquals(TERM, askForTerm(N1));
+    sender.othersAdmittedAt = 11;
+    assertEquals(CounterFrames.NO_TERM, askForTerm(N1));
+  }
+
+  @Test
+  void aRequestIsDeclinedIfItsPeerIsSilentOrNoLongerLeads() throws Exception {
+    CounterCall silent = send(6);
+    arrivals.take();
+    streams.poll(N1);
+    assertFalse(silent.response().isDone());
+    ticker.advanceMillis(2_001);
+    streams.poll(N1);
+    assertEquals(Optional.empty(), silent.response().getNow(null));
+
+    ticker.advanceMillis(100);
+    CounterCall deposed = send(6);
+    arrivals.take();
+    streams.poll(null);
+    assertEquals(Optional.empty(), deposed.response().getNow(null));
+  }
+
+  @Test
+  void aStreamIsOpenedAgainWhenItsPeerReturns() throws Exception {
+    CounterCall call = send(6);
+    arrivals.take();
+    server.close();
+    assertEquals(Optional.empty(), call.response().get());
+    serve();
+    await()
+        .until(
+            () -> {
+              ticker.advanceMillis(100);
+              return askForTerm(N1) == TERM;
+            });
+  }
+
+  private long askForTerm(NodeName node) {
+    return streams.send(node, address, CounterFrames.NO_TERM, List.of()).join();
+  }
+
+  private CounterCall send(long term) {
+    CounterCall call =
+        new CounterCall(new CounterRequest.Read(TestingNode.key("orders"), PeriodLabel.NONE));
+    streams.send(N1, address, term, List.of(call));
+    return call;
+  }
+
+  private static final class Member implements PeerIdentity.Raft {
+    volatile long othersAdmittedAt = 10;
+
+    PeerIdentity identity(NodeName name) {
+      PeerIdentity identity = new PeerIdentity(name, () -> {});
+      identity.setCluster("cluster");
+      identity.setRaft(this);
+      return identity;
+    }
+
+    @Override
+    public long startedAtIndex() {
+      return 10;
+    }
+
+    @Override
+    public long admittedAtIndex(String node) {
+      return othersAdmittedAt;
+    }
+
+    @Override
+    public void reconnect(String node) {}
+  }
+
+  private final class Receiver extends ExchangeTest.EchoExchange implements CounterExchange {
+    @Override
+    public CounterExchange counters() {
+      return this;
+    }
+
+    @Override
+    public long term() {
+      return TERM;
+    }
+
+    @Override
+    public CompletableFuture<?> serve(List<CounterCall> group, Map<NodeName, Long> votes) {
+      Arrival arrival = new Arrival(group, votes, new CompletableFuture<>());
+      arrivals.add(arrival);
+      return arrival.round();
+    }
+
+    @Override
+    public CompletableFuture<?> send(List<CounterCall> group) {
+      return serve(group, null);
+    }
+  }
+}
