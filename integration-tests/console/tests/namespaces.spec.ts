@@ -206,3 +206,20 @@ test('an opaque sequence is not offered to continue other numbers', async ({ pag
   await expect(link(page, 'Close the books')).toBeVisible();
   await expect(link(page, 'Continue numbering')).toHaveCount(0);
 });
+
+test('a recreated namespace names the limit that it keeps, and the editor clears it', async ({ page }) => {
+  const name = unique('limited');
+  await api(`PUT /v1/namespaces/${name}`, { kind: 'sequence', max: '77' });
+  await api(`DELETE /v1/namespaces/${name}`);
+  await open(page, '/namespaces');
+  await link(page, 'New namespace').click();
+  await field(page, 'Name').fill(name);
+  await button(page, 'Create namespace').click();
+  await expect(page.locator('#toasts')).toContainText('It keeps these fields of the deleted one: max.');
+
+  await link(page, 'Edit').click();
+  await page.getByText('More settings').click();
+  await field(page, 'Last value').fill('');
+  await button(page, 'Save changes').click();
+  await expect.poll(async () => (await api<Namespace>(`GET /v1/namespaces/${name}`)).max).not.toBe('77');
+});
