@@ -27,8 +27,8 @@
     </dependency>
     <dependency>
       <!-- The server does not start without a JSON library. -->
-      <groupId>io.micronaut.serde</groupId>
-      <artifactId>micronaut-serde-jackson</artifactId>
+      <groupId>io.micronaut</groupId>
+      <artifactId>micronaut-jackson-databind</artifactId>
       <scope>runtime</scope>
     </dependency>
     <dependency>

@@ -10,7 +10,7 @@ ARG DISTRIBUTION=sources
 
 # ---- The distribution, the same for every architecture ----
 
-FROM --platform=$BUILDPLATFORM maven:3.9-eclipse-temurin-25 AS sources
+FROM --platform=$BUILDPLATFORM maven:3.10-eclipse-temurin-25 AS sources
 ARG REVISION=unknown
 WORKDIR /sources
 COPY pom.xml tidemark ./

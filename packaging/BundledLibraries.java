@@ -1,9 +1,5 @@
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.nio.file.FileSystem;
 import java.nio.file.FileSystems;
@@ -23,6 +19,10 @@ import java.util.TreeSet;
 import java.util.UUID;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Writes {@code sbom.cdx.json} and {@code licenses/} into a distribution. Maven's SBOM lists
@@ -98,17 +98,17 @@ final class BundledLibraries {
     Set<String> absent = new HashSet<>();
     for (JsonNode component : bom.withArray("components")) {
       if (!describeIfBundled((ObjectNode) component)) {
-        absent.add(component.path("bom-ref").asText());
+        absent.add(component.path("bom-ref").asString());
       }
     }
     if (!unaccounted.isEmpty()) {
       fail("no dependency explains " + unaccounted + "; run 'mvn clean' and build again");
     }
-    bom.withArray("components").removeIf(each -> absent.contains(each.path("bom-ref").asText()));
-    bom.withArray("dependencies").removeIf(each -> absent.contains(each.path("ref").asText()));
+    bom.withArray("components").removeIf(each -> absent.contains(each.path("bom-ref").asString()));
+    bom.withArray("dependencies").removeIf(each -> absent.contains(each.path("ref").asString()));
     for (JsonNode dependency : bom.withArray("dependencies")) {
       if (dependency.get("dependsOn") instanceof ArrayNode refs) {
-        refs.removeIf(ref -> absent.contains(ref.asText()));
+        refs.removeIf(ref -> absent.contains(ref.asString()));
       }
     }
     describeRuntime(bom.withArray("components").addObject());
@@ -119,16 +119,16 @@ final class BundledLibraries {
 
   private boolean describeIfBundled(ObjectNode component)
       throws IOException, NoSuchAlgorithmException {
-    String group = component.path("group").asText();
-    String name = component.path("name").asText();
+    String group = component.path("group").asString();
+    String name = component.path("name").asString();
     String classifier =
         CLASSIFIER
-            .matcher(component.path("purl").asText())
+            .matcher(component.path("purl").asString())
             .results()
             .map(found -> "-" + found.group(1))
             .findFirst()
             .orElse("");
-    String file = name + "-" + component.path("version").asText() + classifier + ".jar";
+    String file = name + "-" + component.path("version").asString() + classifier + ".jar";
     Path jar = unaccounted.stream().filter(each -> each.endsWith(file)).findFirst().orElse(null);
     if (jar == null) {
       return false;
@@ -174,7 +174,7 @@ final class BundledLibraries {
         }
         add(shaded, pom.get("groupId"), pom.get("artifactId"), pom.get("version"));
       } else if (entry.endsWith("DEPENDENCIES")
-          && component.path("name").asText().equals("ratis-thirdparty-misc")) {
+          && component.path("name").asString().equals("ratis-thirdparty-misc")) {
         DEPENDENCY
             .matcher(Files.readString(entry))
             .results()
@@ -183,7 +183,7 @@ final class BundledLibraries {
     }
     shaded.forEach(
         (purl, library) -> {
-          if (!library.get(1).equals(component.path("name").asText())) {
+          if (!library.get(1).equals(component.path("name").asString())) {
             component
                 .withArray("components")
                 .addObject()
@@ -203,8 +203,8 @@ final class BundledLibraries {
   }
 
   private void copyLicenses(List<Path> entries, ObjectNode component) throws IOException {
-    String group = component.path("group").asText();
-    String name = component.path("name").asText();
+    String group = component.path("group").asString();
+    String name = component.path("name").asString();
     Map<String, Path> texts = new TreeMap<>();
     for (Path entry : entries) {
       if (LEGAL_FILE.matcher(entry.toString()).matches()) {
@@ -219,7 +219,9 @@ final class BundledLibraries {
     for (JsonNode each : component.path("licenses")) {
       JsonNode license = each.path("license");
       licenses.add(
-          license.path("id").asText(license.path("name").asText(each.path("expression").asText())));
+          license
+              .path("id")
+              .asString(license.path("name").asString(each.path("expression").asString())));
     }
     if (texts.isEmpty() && licenses.stream().noneMatch(NEED_NO_OWN_TEXT::contains)) {
       fail(
@@ -237,7 +239,7 @@ final class BundledLibraries {
         "| %s | %s | %s |\n"
             .formatted(
                 label,
-                component.path("version").asText(),
+                component.path("version").asString(),
                 texts.isEmpty()
                     ? String.join(", ", licenses)
                     : "[%s](%s)".formatted(String.join(", ", licenses), directory)));

@@ -20,10 +20,7 @@
 
   <build>
     <plugins>
-      <!--
-        google-java-format needs a newer JVM than Maven may run on, so the toolchain's java runs it,
-        once for the sources of all modules.
-      -->
+      <!-- google-java-format runs once, for the sources of all modules. -->
       <plugin>
         <artifactId>maven-dependency-plugin</artifactId>
         <executions>
@@ -61,7 +58,7 @@
             </goals>
             <configuration>
               <skip>${format.skip}</skip>
-              <executable>${java.command}</executable>
+              <executable>${java.home}/bin/java</executable>
               <arguments>
                 <argument>--add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED</argument>
                 <argument>--add-exports=jdk.compiler/com.sun.tools.javac.code=ALL-UNNAMED</argument>

@@ -26,7 +26,7 @@
     </dependency>
     <!-- The reference that tests compare our JSON parser with. -->
     <dependency>
-      <groupId>com.fasterxml.jackson.core</groupId>
+      <groupId>tools.jackson.core</groupId>
       <artifactId>jackson-databind</artifactId>
       <scope>test</scope>
     </dependency>

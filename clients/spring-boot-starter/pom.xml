@@ -15,7 +15,21 @@
 
   <properties>
     <maven.compiler.release>17</maven.compiler.release>
+    <!-- Compiled against the oldest line that applications may have. -->
+    <boot.version>3.5.16</boot.version>
   </properties>
+
+  <dependencyManagement>
+    <dependencies>
+      <dependency>
+        <groupId>org.springframework.boot</groupId>
+        <artifactId>spring-boot-dependencies</artifactId>
+        <version>${boot.version}</version>
+        <type>pom</type>
+        <scope>import</scope>
+      </dependency>
+    </dependencies>
+  </dependencyManagement>
 
   <dependencies>
     <dependency>
@@ -31,13 +45,13 @@
     <dependency>
       <groupId>org.springframework.boot</groupId>
       <artifactId>spring-boot-starter-data-jpa</artifactId>
-      <version>${spring-boot.version}</version>
+      <version>${boot.version}</version>
       <scope>provided</scope>
     </dependency>
     <dependency>
       <groupId>org.springframework.boot</groupId>
       <artifactId>spring-boot-test-autoconfigure</artifactId>
-      <version>${spring-boot.version}</version>
+      <version>${boot.version}</version>
       <scope>test</scope>
     </dependency>
     <dependency>
@@ -57,7 +71,7 @@
             <path>
               <groupId>org.springframework.boot</groupId>
               <artifactId>spring-boot-configuration-processor</artifactId>
-              <version>${spring-boot.version}</version>
+              <version>${boot.version}</version>
             </path>
           </annotationProcessorPaths>
         </configuration>
@@ -74,19 +88,8 @@
     <profile>
       <id>boot-4</id>
       <properties>
-        <spring-boot.version>4.2.0</spring-boot.version>
+        <boot.version>${spring-boot.version}</boot.version>
       </properties>
-      <dependencyManagement>
-        <dependencies>
-          <dependency>
-            <groupId>org.springframework.boot</groupId>
-            <artifactId>spring-boot-dependencies</artifactId>
-            <version>${spring-boot.version}</version>
-            <type>pom</type>
-            <scope>import</scope>
-          </dependency>
-        </dependencies>
-      </dependencyManagement>
       <dependencies>
         <dependency>
           <groupId>org.springframework.boot</groupId>

@@ -1,11 +1,11 @@
 package io.tidemark.client;
 
+import io.tidemark.benchmarks.MemorySegments;
 import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
-import me.ahoo.cosid.segment.IdSegmentDistributor;
 import me.ahoo.cosid.segment.SegmentChainId;
 import org.openjdk.jmh.annotations.Benchmark;
 import org.openjdk.jmh.annotations.BenchmarkMode;
@@ -43,7 +43,7 @@ public class PrefetchingBenchmark {
           PrefetchingBenchmark::respond,
           WAIT_MILLIS_MAX,
           Transport.http(Credentials.NONE, null));
-  private final SegmentChainId chain = new SegmentChainId(new IdSegmentDistributor.Atomic());
+  private final SegmentChainId chain = new SegmentChainId(new MemorySegments());
 
   /** Responds like a node, but immediately, since a real node could not sustain this rate. */
   private static CompletableFuture<List<String>> respond(int count) {

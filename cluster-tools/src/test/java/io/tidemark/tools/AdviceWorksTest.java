@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.tidemark.http.json.ApiJson;
 import io.tidemark.tools.client.CommandHints;
 import java.io.IOException;
@@ -22,6 +21,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Provokes findings, warnings and errors on one real node, runs the commands that they advise, and
@@ -56,7 +56,9 @@ final class AdviceWorksTest {
   }
 
   private static List<JsonNode> about(List<JsonNode> findings, String text) {
-    return findings.stream().filter(each -> each.path("message").asText().contains(text)).toList();
+    return findings.stream()
+        .filter(each -> each.path("message").asString().contains(text))
+        .toList();
   }
 
   private static JsonNode awaitFinding(String text) {
@@ -106,7 +108,7 @@ final class AdviceWorksTest {
     JsonNode quota = awaitFinding("Tenant busy has used");
     Map<String, JsonNode> found =
         about(node.awaitFindings(_ -> true), "Namespace ").stream()
-            .collect(Collectors.toMap(each -> each.path("namespace").asText(), each -> each));
+            .collect(Collectors.toMap(each -> each.path("namespace").asString(), each -> each));
 
     Path monitor = directory.resolve("monitor.key");
     node.ok("key create --role monitor --save " + monitor);
@@ -130,7 +132,7 @@ final class AdviceWorksTest {
     String keys = node.follow(awaitFinding("An API key"), "list", "list -o plain").out();
     node.ok("key revoke %s --yes%s".formatted(keys.split("\t", 2)[0], SHOP));
     assertTrue(node.follow(quota).out().contains("100"));
-    node.follow(quota.path("advice").asText(), "put", "put busy --ids-per-day 1000");
+    node.follow(quota.path("advice").asString(), "put", "put busy --ids-per-day 1000");
 
     List.of("Namespace ", "An API key", "Tenant busy").forEach(AdviceWorksTest::awaitNoFinding);
     assertEquals("Joe's 96", generate("by-width", ""));
@@ -180,7 +182,7 @@ final class AdviceWorksTest {
     node.follow(node.ok("namespace set books closed_through=2019-12-31" + SHOP).err());
 
     assertFalse(node.json(get).has("former_retention"));
-    assertEquals("2020-12-31", node.json(get).path("closed_through").asText());
+    assertEquals("2020-12-31", node.json(get).path("closed_through").asString());
   }
 
   @Test
@@ -223,7 +225,7 @@ final class AdviceWorksTest {
     node.ok("namespace put unused kind=sequence" + SHOP);
     node.follow(
         node.error("namespace set unused kind=ulid" + SHOP), "put", "put unused kind=ulid" + SHOP);
-    assertEquals("ulid", node.json("namespace get unused" + SHOP).path("kind").asText());
+    assertEquals("ulid", node.json("namespace get unused" + SHOP).path("kind").asString());
 
     node.ok("tx reserve --id payment" + SHOP);
     String url = "http://127.0.0.1:1/undo"; // Never called, because the transaction commits.
@@ -236,7 +238,7 @@ final class AdviceWorksTest {
     node.ok("tx reserve --id twice" + SHOP);
     node.ok("tx reserve --id twice" + SHOP);
     assertTrue(node.error("tx void twice" + SHOP).contains("add --force"));
-    assertEquals("open", node.json("tx show twice" + SHOP).path("state").asText());
+    assertEquals("open", node.json("tx show twice" + SHOP).path("state").asString());
 
     node.ok("tx void twice --force" + SHOP);
     assertTrue(node.error("tx reserve --id twice" + SHOP).contains("use another --id"));
@@ -250,7 +252,7 @@ final class AdviceWorksTest {
 
     assertTrue(node.follow(node.error("gaps parcels --series west" + SHOP)).out().contains("east"));
     node.follow(node.error("documents cancel parcels --id Peast-1" + SHOP));
-    assertEquals("cancelled", node.json("tx show both" + SHOP).path("state").asText());
+    assertEquals("cancelled", node.json("tx show both" + SHOP).path("state").asString());
 
     sequence("imported", "mode=gapless template=I{seq}");
     Path file = Files.writeString(directory.resolve("gap.csv"), "id,ref\nI1,a\nI3,b\n");

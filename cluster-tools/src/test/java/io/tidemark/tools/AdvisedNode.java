@@ -6,13 +6,10 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
 import io.tidemark.http.json.ApiJson;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
-import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.Socket;
 import java.nio.file.Files;
@@ -24,6 +21,7 @@ import java.util.Map;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import org.awaitility.Awaitility;
+import tools.jackson.databind.JsonNode;
 
 /**
  * A real node, and an operator who follows its advice with the CLI. Remembers what was followed.
@@ -106,11 +104,7 @@ final class AdvisedNode implements AutoCloseable {
   }
 
   JsonNode json(String line) {
-    try {
-      return ApiJson.MAPPER.readTree(run(line + " -o json").out());
-    } catch (JsonProcessingException e) {
-      throw new UncheckedIOException(e);
-    }
+    return ApiJson.MAPPER.readTree(run(line + " -o json").out());
   }
 
   /** Returns the first line of the reply to a Redis command. */
@@ -134,7 +128,7 @@ final class AdvisedNode implements AutoCloseable {
                 json("cluster findings")
                     .path("findings")
                     .valueStream()
-                    .filter(finding -> !finding.path("severity").asText().equals("ok"))
+                    .filter(finding -> !finding.path("severity").asString().equals("ok"))
                     .toList(),
             condition);
   }
@@ -152,13 +146,13 @@ final class AdvisedNode implements AutoCloseable {
 
   /** Runs a finding's command, as {@link #follow(String, String...)} does. */
   CommandRun follow(JsonNode finding, String... edits) {
-    return follow(finding.path("advice").asText(), finding.path("command").asText(), edits);
+    return follow(finding.path("advice").asString(), finding.path("command").asString(), edits);
   }
 
   /** Returns the output of a finding's command, which may exit with the cluster's health. */
   String outputOf(JsonNode finding) {
-    String command = finding.path("command").asText();
-    followed.add(new Followed(finding.path("advice").asText(), command));
+    String command = finding.path("command").asString();
+    followed.add(new Followed(finding.path("advice").asString(), command));
     return run(command.substring("tidemark ".length())).out();
   }
 

@@ -3,8 +3,6 @@ package io.tidemark.tools;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import io.tidemark.server.Member;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -17,6 +15,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import picocli.CommandLine;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.dataformat.yaml.YAMLMapper;
 
 /**
  * Keeps {@code docs/operations/alerts.md} in step with the alert rules. Run it with {@code
@@ -90,7 +90,7 @@ final class AlertsPageTest {
   }
 
   private static String text(JsonNode rule, String pointer) {
-    String text = rule.at(pointer).asText();
+    String text = rule.at(pointer).asString();
     assertFalse(text.isBlank(), rule.path("alert") + " lacks " + pointer);
     return text;
   }

@@ -32,8 +32,6 @@ import io.tidemark.node.service.request.Problem;
 import io.tidemark.node.service.request.Result;
 import io.tidemark.redis.Counters.Client;
 import java.io.ByteArrayOutputStream;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -172,11 +170,7 @@ record ForwardedCounters(Forwarder forwarder, Channel connection) implements Cou
   }
 
   private static <T> T read(byte[] json, Class<T> type) {
-    try {
-      return ApiJson.MAPPER.readValue(json, type);
-    } catch (IOException e) {
-      throw new UncheckedIOException("a voter's response is not a " + type.getSimpleName(), e);
-    }
+    return ApiJson.MAPPER.readValue(json, type);
   }
 
   /** Collects a response on the connection's event loop. */

@@ -2,7 +2,6 @@ package io.tidemark.findings;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import com.fasterxml.jackson.databind.DeserializationFeature;
 import io.tidemark.http.api.cluster.Cluster;
 import io.tidemark.http.json.ApiJson;
 import java.io.IOException;
@@ -11,6 +10,7 @@ import java.util.List;
 import java.util.Locale;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.DeserializationFeature;
 
 final class TimeFaultTest {
 

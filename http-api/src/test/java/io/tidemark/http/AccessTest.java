@@ -7,7 +7,6 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.micronaut.context.ApplicationContext;
 import io.micronaut.web.router.Router;
 import io.micronaut.web.router.UriRouteInfo;
@@ -37,6 +36,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
 
 /** Permission checks, and the routes for keys, tenants and the access mode. */
 final class AccessTest extends SharedServer {
@@ -139,7 +139,7 @@ final class AccessTest extends SharedServer {
     send("PUT", "/v1/namespaces/bills", "admin", "{\"kind\":\"sequence\",\"mode\":\"gapless\"}");
     send("POST", "/generate", "shop", "{\"namespace\":\"bills\",\"ref\":\"ann\"}");
 
-    assertEquals("1", send("GET", ref, "support", "").json().path("id").asText());
+    assertEquals("1", send("GET", ref, "support", "").json().path("id").asString());
     assertProblem(send("GET", ref, "other", ""), 403, "not_allowed");
     assertProblem(send("POST", ref + "/cancel", "support", "{}"), 403, "not_allowed");
     assertProblem(send("DELETE", ref, "support", ""), 403, "not_allowed");
@@ -212,27 +212,27 @@ final class AccessTest extends SharedServer {
             "X-API-Key",
             root);
     assertEquals(201, created.status(), created::toString);
-    String key = created.json().path("key").asText();
-    String id = created.json().path("id").asText();
+    String key = created.json().path("key").asString();
+    String id = created.json().path("id").asString();
     assertTrue(key.startsWith("tmk_" + id + "_"), key);
-    assertEquals("n1", created.json().path("in_force_on").path(0).asText());
-    assertEquals("n3", created.json().path("still_holding").path(0).path("node").asText());
+    assertEquals("n1", created.json().path("in_force_on").path(0).asString());
+    assertEquals("n3", created.json().path("still_holding").path(0).path("node").asString());
 
     Reply stored = server.get("/v1/keys/" + id, "X-API-Key", root);
     assertFalse(stored.body().contains(key.substring(21)), stored::body);
-    assertEquals("2027-03-18T12:00:00Z", stored.json().path("expires_at").asText());
-    assertEquals("orders*", stored.json().path("grants").at("/0/namespaces/0").asText());
+    assertEquals("2027-03-18T12:00:00Z", stored.json().path("expires_at").asString());
+    assertEquals("orders*", stored.json().path("grants").at("/0/namespaces/0").asString());
     Reply listed = server.get("/v1/keys", "X-API-Key", root);
-    List<String> ids = listed.json().findValuesAsText("id");
+    List<String> ids = listed.json().findValuesAsString("id");
     assertTrue(ids.contains(id), listed::body);
     assertFalse(listed.body().contains(key.substring(21)), listed::body);
     assertEquals(
         ids.subList(0, 1),
-        server.get("/v1/keys?limit=1", "X-API-Key", root).json().findValuesAsText("id"));
+        server.get("/v1/keys?limit=1", "X-API-Key", root).json().findValuesAsString("id"));
     String rotated =
         ok(send("POST", "/v1/keys/" + id + "/rotate", root, "{\"overlap\":\"24h\"}"))
             .path("key")
-            .asText();
+            .asString();
     assertTrue(rotated.startsWith("tmk_" + id + "_"), rotated);
     assertNotEquals(key, rotated);
     assertTrue(
@@ -251,7 +251,7 @@ final class AccessTest extends SharedServer {
             """);
     assertProblem(refused, 422, "request_invalid");
     Set<String> fields = new TreeSet<>();
-    refused.json().path("errors").forEach(error -> fields.add(error.path("field").asText()));
+    refused.json().path("errors").forEach(error -> fields.add(error.path("field").asString()));
     assertEquals(
         Set.of(
             "grants[0].role",
@@ -295,7 +295,7 @@ final class AccessTest extends SharedServer {
   @Test
   void theAccessModeCanBeReadAndChanged() throws Exception {
     String root = createRootKey();
-    assertEquals("off", server.get("/v1/access", "X-API-Key", root).json().path("mode").asText());
+    assertEquals("off", server.get("/v1/access", "X-API-Key", root).json().path("mode").asString());
     Reply changed =
         server.send(
             "PUT",
@@ -303,7 +303,7 @@ final class AccessTest extends SharedServer {
             BodyPublishers.ofString("{\"mode\":\"report\"}"),
             "X-API-Key",
             root);
-    assertEquals("report", changed.json().path("mode").asText(), changed::toString);
+    assertEquals("report", changed.json().path("mode").asString(), changed::toString);
     ok(server.get("/v1/namespaces"));
     assertEquals(
         1, server.get("/v1/access", "X-API-Key", root).json().at("/denials/0/times").asInt());
@@ -346,7 +346,7 @@ final class AccessTest extends SharedServer {
         flagged
             .json()
             .at("/warnings/0")
-            .asText()
+            .asString()
             .startsWith("role cluster-auditor is cluster-wide"),
         flagged::body);
   }
@@ -376,7 +376,7 @@ final class AccessTest extends SharedServer {
 
     JsonNode caller = send("GET", "/v1/caller?tenant=acme", "root", "").json();
 
-    assertEquals("acme", caller.path("tenant").asText());
+    assertEquals("acme", caller.path("tenant").asString());
     assertTrue(caller.path("root").asBoolean());
     assertEquals(Permission.values().length, caller.path("permissions").size());
   }
@@ -386,7 +386,7 @@ final class AccessTest extends SharedServer {
     JsonNode caller = server.get("/v1/caller").json();
 
     assertTrue(caller.path("principal").isNull());
-    assertEquals("off", caller.path("access").asText());
+    assertEquals("off", caller.path("access").asString());
     assertFalse(caller.path("root").asBoolean());
     assertEquals(Permission.values().length, caller.path("permissions").size());
   }

@@ -45,7 +45,7 @@ final class AnyRouteTest extends SharedServer {
   }
 
   private static String detail(Reply reply) {
-    return reply.json().path("detail").asText();
+    return reply.json().path("detail").asString();
   }
 
   private static Reply send(Route route, String contentType) throws Exception {

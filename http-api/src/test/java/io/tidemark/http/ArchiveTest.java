@@ -40,8 +40,8 @@ final class ArchiveTest extends SharedServer {
 
   @Test
   void theStatusShowsTheModeTheLagAndTheLastBase() throws Exception {
-    assertEquals("off", ok(server.get(PATH)).path("mode").asText());
-    assertEquals("async", ok(server.post(PATH + "/enable", "")).path("mode").asText());
+    assertEquals("off", ok(server.get(PATH)).path("mode").asString());
+    assertEquals("async", ok(server.post(PATH + "/enable", "")).path("mode").asString());
     assertEquals(
 """
 {"node":"n1","location":"file:///archive","archived_index":1000,"lag_entries":2,\
@@ -51,7 +51,7 @@ final class ArchiveTest extends SharedServer {
 """,
         ok(server.get(PATH)).path("writer").toString());
     assertTrue(ok(server.get("/v1/cluster/encryption")).at("/archive/clear_data").asBoolean());
-    assertEquals("off", ok(server.post(PATH + "/disable", "")).path("pending_mode").asText());
+    assertEquals("off", ok(server.post(PATH + "/disable", "")).path("pending_mode").asString());
   }
 
   @Test
@@ -59,7 +59,7 @@ final class ArchiveTest extends SharedServer {
     assertProblem(server.post(PATH + "/mode", SYNC), 409, "archive_conflict");
     assertProblem(server.post(PATH + "/mode", "{}"), 422, "request_invalid");
     assertProblem(server.post(PATH + "/enable", "{\"mode\":\"off\"}"), 422, "request_invalid");
-    assertEquals("off", ok(server.post(PATH + "/disable", "")).path("mode").asText());
+    assertEquals("off", ok(server.post(PATH + "/disable", "")).path("mode").asString());
   }
 
   @ParameterizedTest

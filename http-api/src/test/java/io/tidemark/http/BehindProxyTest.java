@@ -29,9 +29,9 @@ final class BehindProxyTest {
   void start() throws Exception {
     server =
         RunningServer.behind(new TrustedProxies(List.of(Network.parse("127.0.0.1").orElseThrow())));
-    Path file = Path.of(server.get("/v1/access/proof").json().path("file").asText());
+    Path file = Path.of(server.get("/v1/access/proof").json().path("file").asString());
     String proof = "{\"proof\":\"%s\"}".formatted(Files.readString(file).strip());
-    root = server.post("/v1/access/root-key", proof).json().path("key").asText();
+    root = server.post("/v1/access/root-key", proof).json().path("key").asString();
     assertEquals(
         200, server.put("/v1/access", "{\"mode\":\"enforce\"}", "X-API-Key", root).status());
     key = keyFor("192.0.2.0/24");
@@ -41,7 +41,7 @@ final class BehindProxyTest {
     String body = "{\"grants\":[{\"role\":\"admin\"}],\"networks\":[\"%s\"]}".formatted(network);
     Reply created = server.post("/v1/keys", body, "X-API-Key", root);
     assertEquals(201, created.status(), created::body);
-    return created.json().path("key").asText();
+    return created.json().path("key").asString();
   }
 
   private Reply post(String path, String credential, String client) throws Exception {
@@ -63,7 +63,7 @@ final class BehindProxyTest {
   @Test
   void aTokenIsCreatedAndValidOnlyInTheNetworksOfItsKey() throws Exception {
     assertEquals(401, post("/v1/tokens", key, OUTSIDE).status());
-    String token = post("/v1/tokens", key, INSIDE).json().path("token").asText();
+    String token = post("/v1/tokens", key, INSIDE).json().path("token").asString();
     assertEquals(200, post("/generate", token, INSIDE).status());
     assertEquals(401, post("/generate", token, OUTSIDE).status());
   }

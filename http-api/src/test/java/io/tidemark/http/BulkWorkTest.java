@@ -110,6 +110,6 @@ final class BulkWorkTest {
   }
 
   private static boolean isOverloaded(Reply reply) {
-    return reply.status() == 503 && reply.json().path("code").asText().equals("overloaded");
+    return reply.status() == 503 && reply.json().path("code").asString().equals("overloaded");
   }
 }

@@ -3,8 +3,6 @@ package io.tidemark.http;
 import static io.tidemark.http.ProblemAssertions.assertProblem;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.nimbusds.jose.JWSAlgorithm;
 import com.nimbusds.jose.JWSHeader;
 import com.nimbusds.jose.crypto.ECDSASigner;
@@ -21,6 +19,8 @@ import java.net.http.HttpRequest.BodyPublishers;
 import java.util.Date;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** {@code GET /v1/caller} with tokens. */
 final class CallerTokensTest extends SharedServer {
@@ -65,9 +65,11 @@ final class CallerTokensTest extends SharedServer {
   void ourTokenIdentifiesItsKeyUntilThatIsRevoked() throws Exception {
     JsonNode key =
         call("POST", "/v1/keys", ROOT, "{'grants':[{'role':'issuer','namespaces':['orders*']}]}");
-    String id = key.required("id").asText();
+    String id = key.required("id").asString();
     String token =
-        call("POST", "/v1/tokens", key.required("key").asText(), "{}").required("token").asText();
+        call("POST", "/v1/tokens", key.required("key").asString(), "{}")
+            .required("token")
+            .asString();
     assertMayIssueOrders("key:" + id, token);
 
     call("DELETE", "/v1/keys/" + id, ROOT, "");

@@ -32,7 +32,7 @@ final class ClosingTest extends SharedServer {
   /** Creates the namespace, and returns the present day in a zone. */
   private static LocalDate create(String rule, String zone) throws Exception {
     return LocalDate.ofInstant(
-        Instant.parse(ok(send("PUT", PATH, rule)).path("changed_at").asText()), ZoneId.of(zone));
+        Instant.parse(ok(send("PUT", PATH, rule)).path("changed_at").asString()), ZoneId.of(zone));
   }
 
   private static String through(Object day) {
@@ -54,7 +54,7 @@ final class ClosingTest extends SharedServer {
     ok(server.post("/generate?ref=a", dated(day)));
     ok(send("PATCH", PATH, through(day)));
     ok(send("PATCH", PATH, "{'description':'filed'}"));
-    assertEquals(day.toString(), ok(send("PUT", PATH, GAPLESS)).path("closed_through").asText());
+    assertEquals(day.toString(), ok(send("PUT", PATH, GAPLESS)).path("closed_through").asString());
 
     assertClosed(server.post("/generate?ref=b", dated(day)));
     assertClosed(send("POST", PATH + "/refs/a/cancel", "{}"));

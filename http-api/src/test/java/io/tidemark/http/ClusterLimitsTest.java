@@ -4,12 +4,12 @@ import static io.tidemark.http.ProblemAssertions.assertProblem;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.tidemark.http.RunningServer.Reply;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 final class ClusterLimitsTest extends SharedServer {
 
@@ -42,7 +42,7 @@ final class ClusterLimitsTest extends SharedServer {
     assertEquals(200, patch("{\"documents\":5000000000,\"idempotency_records\":7}").status());
     assertEquals(
         List.of("5000000000", "20", "7"),
-        server.get(PATH).json().findValuesAsText("limit").subList(0, 3));
+        server.get(PATH).json().findValuesAsString("limit").subList(0, 3));
     for (String invalid :
         List.of("{\"documents\":0}", "{\"transactions\":1000000000001}", "{\"refs\":5}")) {
       assertProblem(patch(invalid), 422, "request_invalid");

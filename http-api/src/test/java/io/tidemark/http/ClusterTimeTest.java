@@ -31,16 +31,16 @@ final class ClusterTimeTest extends SharedServer {
   @Test
   void aStepAboveTheLimitIsHeldUntilItIsAccepted() throws Exception {
     createNamespace("invoices", GAPLESS);
-    assertEquals("60d", server.get(PATH).json().path("step_limit").asText());
-    assertEquals("1h", server.get(PATH).json().path("jump_limit").asText());
-    assertEquals("60d", limit("60d").json().path("jump_limit").asText());
-    assertEquals("1h", limit("default").json().path("jump_limit").asText());
+    assertEquals("60d", server.get(PATH).json().path("step_limit").asString());
+    assertEquals("1h", server.get(PATH).json().path("jump_limit").asString());
+    assertEquals("60d", limit("60d").json().path("jump_limit").asString());
+    assertEquals("1h", limit("default").json().path("jump_limit").asString());
     ok(limit("6h"));
     server.node.real().advance(Duration.ofHours(8));
     assertProblem(server.post(INVOICE, ""), 503, "time_held");
     assertProblem(accept("2000-01-01T00:00:00Z"), 412, "precondition_failed");
 
-    ok(accept(server.get(PATH).json().path("held_time").asText()));
+    ok(accept(server.get(PATH).json().path("held_time").asString()));
     assertTrue(server.get(PATH).json().path("held_time").isNull());
     ok(server.post(INVOICE, ""));
   }

@@ -4,7 +4,6 @@ import static io.tidemark.http.ProblemAssertions.assertProblem;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.tidemark.core.command.Envelope;
 import io.tidemark.core.compensation.Compensation;
 import io.tidemark.core.transaction.TransactionCommand;
@@ -16,6 +15,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.JsonNode;
 
 final class CompensationsTest extends SharedServer {
 
@@ -58,7 +58,7 @@ final class CompensationsTest extends SharedServer {
     Reply added =
         server.post("/v1/transactions/t1/compensations", "{\"url\":\"" + url + "/last?off=5%25\"}");
     assertEquals(201, added.status());
-    assertEquals("registered", added.json().path("state").asText());
+    assertEquals("registered", added.json().path("state").asString());
   }
 
   @Test
@@ -80,20 +80,20 @@ final class CompensationsTest extends SharedServer {
             });
     JsonNode first = ok(server.get(list + "&limit=1"));
     JsonNode second =
-        ok(server.get(list + "&page_token=" + first.path("next_page_token").asText()));
-    assertEquals("dead", first.at("/compensations/0/state").asText());
+        ok(server.get(list + "&page_token=" + first.path("next_page_token").asString()));
+    assertEquals("dead", first.at("/compensations/0/state").asString());
     assertEquals(
         "pending",
         server
             .post(pathOfFirst(first) + "/retry", "", "X-Request-Id", "r-1")
             .json()
             .path("state")
-            .asText());
+            .asString());
     Reply dismissed =
         server.post(
             pathOfFirst(second) + "/dismiss", "{\"reason\":\"by hand\"}", "X-Request-Id", "r-2");
-    assertEquals("dismissed", dismissed.json().path("state").asText());
-    assertEquals("by hand", dismissed.json().path("reason").asText());
+    assertEquals("dismissed", dismissed.json().path("state").asString());
+    assertEquals("by hand", dismissed.json().path("reason").asString());
     assertTrue(
         server.node.changes().stream()
             .map(Envelope::requestId)
@@ -119,7 +119,7 @@ final class CompensationsTest extends SharedServer {
                 },
                 each -> !each.path("compensations").isEmpty());
 
-    assertEquals("pending", page.at("/compensations/0/state").asText());
+    assertEquals("pending", page.at("/compensations/0/state").asString());
     assertTrue(page.at("/compensations/0/attempts").asInt() >= 3, page::toString);
     Awaitility.await()
         .until(() -> server.post(pathOfFirst(page) + "/dismiss", "{}").status() == 200);
@@ -133,7 +133,7 @@ final class CompensationsTest extends SharedServer {
         server.put(
             "/v1/destinations/other", "{\"url\":\"%s-other\"}".formatted(url), "X-API-Key", root);
     assertEquals(201, put.status());
-    assertTrue(put.json().path("secret").asText().startsWith("whsec_"));
+    assertTrue(put.json().path("secret").asString().startsWith("whsec_"));
     assertTrue(server.get("/v1/destinations", "X-API-Key", root).body().indexOf("whsec_") < 0);
   }
 
@@ -153,10 +153,10 @@ final class CompensationsTest extends SharedServer {
     Reply refused =
         path.contains("destinations") ? server.put(path, body) : server.post(path, body);
     assertProblem(refused, 422, "request_invalid");
-    assertEquals(field, refused.json().path("errors").path(0).path("field").asText());
+    assertEquals(field, refused.json().path("errors").path(0).path("field").asString());
   }
 
   private static String pathOfFirst(JsonNode page) {
-    return "/v1/compensations/" + page.at("/compensations/0/id").asText();
+    return "/v1/compensations/" + page.at("/compensations/0/id").asString();
   }
 }

@@ -3,10 +3,6 @@ package io.tidemark.http;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.networknt.schema.Error;
 import com.networknt.schema.InputFormat;
 import com.networknt.schema.SchemaLocation;
@@ -24,6 +20,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Validates the requests and responses of this package's tests against the OpenAPI document. */
 final class Contract {
@@ -64,7 +64,7 @@ final class Contract {
           operation.get().json().at("/responses/%d/content".formatted(reply.status()));
       String call = "%s %s: %d %s".formatted(method, target, reply.status(), type);
       assertTrue(content.has(type), () -> call + " is not described");
-      String schema = content.path(type).at("/schema/$ref").asText();
+      String schema = content.path(type).at("/schema/$ref").asString();
       if (!schema.isEmpty()) {
         assertEquals(List.of(), errors(schema, reply.body()), () -> call + " " + reply.body());
       }
@@ -76,7 +76,7 @@ final class Contract {
     String schema =
         operation(method, target)
             .map(found -> found.json().at("/requestBody/content/application~1json/schema/$ref"))
-            .map(JsonNode::asText)
+            .map(JsonNode::asString)
             .orElse("");
     if (reply.status() < 300 && !schema.isEmpty() && body.startsWith("{")) {
       assertEquals(

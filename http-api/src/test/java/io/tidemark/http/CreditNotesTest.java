@@ -127,7 +127,7 @@ final class CreditNotesTest extends RegisterServer {
     createNamespace("payments", json("{'kind':'uuid7'}"));
     String payment = id(generate("payments", "ref=p&" + OF_FIRST));
     ok(open("t", "{'namespace':'payments','corrects':'%s'}".formatted(payment)));
-    String refund = ok(commit("t")).at("/reserved/0/ids/0").asText();
+    String refund = ok(commit("t")).at("/reserved/0/ids/0").asString();
 
     assertEquals(
         List.of("INV-001 [" + refund + "]", payment + " []"),
@@ -191,8 +191,8 @@ final class CreditNotesTest extends RegisterServer {
     String route = "/v1/namespaces/credits/documents/cancel";
     String body = json("{'id':'CN-001'}");
 
-    assertEquals("null", ok(server.post(route, body, till)).path("ref").asText());
-    assertEquals("ann", ok(server.post(route, body, admin)).path("ref").asText());
+    assertEquals("null", ok(server.post(route, body, till)).path("ref").asString());
+    assertEquals("ann", ok(server.post(route, body, admin)).path("ref").asString());
   }
 
   private static Grant grant(Role role, String namespace) {

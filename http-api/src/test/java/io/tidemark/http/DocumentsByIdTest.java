@@ -4,10 +4,10 @@ import static io.tidemark.http.ProblemAssertions.assertProblem;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
 
 /** Cancelling documents by their IDs, and listing them backwards. */
 final class DocumentsByIdTest extends RegisterServer {
@@ -120,7 +120,7 @@ final class DocumentsByIdTest extends RegisterServer {
                   "/v1/namespaces/%s/documents?limit=2&page_token=%s&%s"
                       .formatted(name, token, query)));
       ids.addAll(each(page.path("documents"), "id"));
-      token = page.path("next_page_token").asText("");
+      token = page.path("next_page_token").asString("");
     } while (!token.isEmpty());
     return ids;
   }

@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.tidemark.core.document.IdempotentCommand;
 import io.tidemark.core.value.LogPosition;
 import io.tidemark.http.RunningServer.Reply;
@@ -16,6 +15,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
 
 /** Listing, exporting and cancelling documents. */
 final class DocumentsTest extends SharedServer {
@@ -74,7 +74,7 @@ final class DocumentsTest extends SharedServer {
             + "\"cancelled_at\":null,\"cancelled_by\":null,\"corrects\":null,"
             + "\"corrects_namespace\":null,\"corrected_by\":[],\"corrections\":[]}]",
         page.path("documents").toString());
-    assertEquals(List.of("b"), refs("page_token=" + page.path("next_page_token").asText()));
+    assertEquals(List.of("b"), refs("page_token=" + page.path("next_page_token").asString()));
   }
 
   @Test
@@ -94,7 +94,7 @@ final class DocumentsTest extends SharedServer {
   }
 
   private static List<String> refs(String query) throws Exception {
-    return ok(server.get(LIST + "?" + query)).findValuesAsText("ref");
+    return ok(server.get(LIST + "?" + query)).findValuesAsString("ref");
   }
 
   @Test
@@ -155,8 +155,8 @@ final class DocumentsTest extends SharedServer {
     for (String ref : List.of("a/cancel/b+c%20d", "a%2Fcancel%2Fb%2Bc%20d")) {
       Reply reply =
           server.post("/v1/namespaces/invoices/refs/" + ref + "/cancel", "{\"reason\":\"typo\"}");
-      assertEquals("cancelled", reply.json().path("state").asText(), reply::body);
-      assertEquals("a/cancel/b+c d", reply.json().path("ref").asText());
+      assertEquals("cancelled", reply.json().path("state").asString(), reply::body);
+      assertEquals("a/cancel/b+c d", reply.json().path("ref").asString());
     }
     assertProblem(server.post("/v1/namespaces/invoices/refs/x/cancel", ""), 404, "ref_not_found");
     assertEquals(
@@ -181,8 +181,8 @@ final class DocumentsTest extends SharedServer {
     createNamespace("refs", GAPLESS);
     server.post("/generate", "{\"namespace\":\"refs\",\"ref\":\"a/cancel\"}");
     Reply reply = server.get("/v1/namespaces/refs/refs/a/cancel");
-    assertEquals("a/cancel", reply.json().path("ref").asText(), reply::body);
-    assertEquals("issued", reply.json().path("state").asText());
-    assertEquals("2026-12-18", reply.json().path("date").asText());
+    assertEquals("a/cancel", reply.json().path("ref").asString(), reply::body);
+    assertEquals("issued", reply.json().path("state").asString());
+    assertEquals("2026-12-18", reply.json().path("date").asString());
   }
 }

@@ -41,7 +41,7 @@ final class ErrorsTest extends SharedServer {
     server.node.problem = Problem.refused(code, "detail of it");
     Reply reply = server.get("/v1/namespaces");
     assertProblem(reply, reply.status(), code.name().toLowerCase(Locale.ROOT));
-    assertEquals("detail of it", reply.json().path("detail").asText());
+    assertEquals("detail of it", reply.json().path("detail").asString());
     assertTrue(
         List.of(400, 401, 403, 404, 409, 410, 412, 422, 429, 503, 507).contains(reply.status()));
   }
@@ -80,7 +80,7 @@ final class ErrorsTest extends SharedServer {
   void aPlusInAPathGetsAnEncodingHint() throws Exception {
     assertEquals(
         "there is nothing at /v1/transactions/a+b; write +, & and ; in a name as %2B, %26 and %3B",
-        server.get("/v1/transactions/a+b").json().path("detail").asText());
+        server.get("/v1/transactions/a+b").json().path("detail").asString());
   }
 
   @ParameterizedTest
@@ -137,7 +137,7 @@ final class ErrorsTest extends SharedServer {
             server.send(method, path, BodyPublishers.ofString(body), "Content-Encoding", coding);
         assertProblem(reply, 415, "encoding_not_supported");
         String name = coding.substring(coding.indexOf(' ') + 1).toLowerCase(Locale.ROOT);
-        assertTrue(reply.json().path("detail").asText().contains(" " + name), reply::body);
+        assertTrue(reply.json().path("detail").asString().contains(" " + name), reply::body);
         assertEquals("identity", reply.header("Accept-Encoding"));
       }
     }
@@ -301,7 +301,7 @@ final class ErrorsTest extends SharedServer {
               assertProblem(reply, 500, "internal_error");
               assertFalse(reply.body().contains("secret"));
               assertEquals(retryable, reply.json().path("retryable").asBoolean());
-              assertEquals(outcome, reply.json().path("outcome").asText());
+              assertEquals(outcome, reply.json().path("outcome").asString());
             });
     assertEquals(1, logged.size());
     assertTrue(logged.getFirst().getFormattedMessage().contains("fault-1"));
@@ -314,7 +314,7 @@ final class ErrorsTest extends SharedServer {
     server.node.fault = new IllegalStateException("broken");
     Reply reply = server.put("/v1/namespaces/a", "{}");
     assertProblem(reply, 500, "internal_error");
-    assertEquals("unknown", reply.json().path("outcome").asText());
+    assertEquals("unknown", reply.json().path("outcome").asString());
     assertFalse(reply.json().path("retryable").asBoolean());
   }
 

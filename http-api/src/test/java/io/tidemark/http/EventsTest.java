@@ -29,7 +29,7 @@ final class EventsTest extends SharedServer {
   private String second;
 
   private static String id(String event) throws IOException {
-    return ApiJson.MAPPER.readTree(event).path("id").asText();
+    return ApiJson.MAPPER.readTree(event).path("id").asString();
   }
 
   private static String lines(String... lines) {
@@ -38,7 +38,7 @@ final class EventsTest extends SharedServer {
 
   @BeforeEach
   void createEvents() throws Exception {
-    start = ok(server.get("/v1/events/checkpoint")).path("event").asText();
+    start = ok(server.get("/v1/events/checkpoint")).path("event").asString();
     ok(server.put("/v1/namespaces/a", "{}", "X-Request-Id", "r+1"));
     ok(server.put("/v1/namespaces/b", "{}"));
     List<String> events = server.get("/v1/events?after=" + start).body().lines().toList();
@@ -153,8 +153,8 @@ final class EventsTest extends SharedServer {
   @Test
   void aCheckpointSignsTheLastEvent() throws Exception {
     Reply checkpoint = server.get("/v1/events/checkpoint");
-    assertEquals(id(second), checkpoint.json().path("event").asText());
-    String signature = checkpoint.json().path("signature").asText();
+    assertEquals(id(second), checkpoint.json().path("event").asString());
+    String signature = checkpoint.json().path("signature").asString();
     assertTrue(JWSObject.parse(signature).getPayload().toString().contains(id(second)));
   }
 
@@ -175,7 +175,7 @@ final class EventsTest extends SharedServer {
     Reply reply = server.get("/v1/events?wait=" + wait);
     assertProblem(reply, 422, "request_invalid");
     assertFaults(reply, "wait");
-    assertEquals(detail, reply.json().at("/errors/0/detail").asText());
+    assertEquals(detail, reply.json().at("/errors/0/detail").asString());
   }
 
   @Test
@@ -207,7 +207,7 @@ final class EventsTest extends SharedServer {
     String[] header = {"Authorization", "Bearer " + key};
     assertEquals(scope, server.get("/v1/events" + query, header).header("Tidemark-Scope"));
     assertEquals(
-        scope, server.get("/v1/events/checkpoint" + query, header).json().path("scope").asText());
+        scope, server.get("/v1/events/checkpoint" + query, header).json().path("scope").asString());
   }
 
   @Test

@@ -119,7 +119,7 @@ final class FaultyClientsTest {
             .put("/v1/leases/job", "{\"holder\":\"a\",\"ttl\":\"1h\"}", as("loud"))
             .json()
             .path("token")
-            .asText();
+            .asString();
     String lease = "/v1/leases/job?token=" + token;
     for (int i = 0; i < 20; i++) {
       sendAndStall(head("GET " + lease + "&wait=30s", "Authorization: Bearer loud\r\n"));

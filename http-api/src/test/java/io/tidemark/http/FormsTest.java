@@ -5,9 +5,6 @@ import static io.tidemark.http.ProblemAssertions.assertProblem;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.tidemark.http.RunningServer.Reply;
 import io.tidemark.node.service.request.Problem;
 import java.util.List;
@@ -15,6 +12,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
 
 final class FormsTest extends SharedServer {
 
@@ -42,7 +42,7 @@ final class FormsTest extends SharedServer {
              "time_bits":39,"worker_bits":16,"sequence_bits":8,"order":"time_sequence_worker"}
             """),
         rule.path("layout"));
-    assertEquals("2188-11-16T03:28:58.880Z", rule.path("exhausted_at").asText());
+    assertEquals("2188-11-16T03:28:58.880Z", rule.path("exhausted_at").asString());
   }
 
   @Test
@@ -56,7 +56,7 @@ final class FormsTest extends SharedServer {
              "time_bits":28,"worker_bits":22,"sequence_bits":13,"order":"time_worker_sequence"}
             """),
         rule.path("layout"));
-    assertEquals("2034-07-04T21:24:16Z", rule.path("exhausted_at").asText());
+    assertEquals("2034-07-04T21:24:16Z", rule.path("exhausted_at").asString());
   }
 
   @ParameterizedTest
@@ -66,7 +66,7 @@ final class FormsTest extends SharedServer {
     String given = "{\"preset\":\"%s\",\"epoch\":\"%s\"}".formatted(preset, epoch);
     JsonNode layout =
         stored("{\"kind\":\"snowflake\",\"layout\":%s}".formatted(given)).path("layout");
-    assertEquals(epoch, layout.path("epoch").asText());
+    assertEquals(epoch, layout.path("epoch").asString());
     assertEquals(workerBits, layout.path("worker_bits").asInt());
   }
 
@@ -85,7 +85,7 @@ final class FormsTest extends SharedServer {
              "time_bits":42,"worker_bits":9,"sequence_bits":12,"order":"time_sequence_worker"}
             """),
         rule.path("layout"));
-    assertEquals("2159-05-15T07:35:11.104Z", rule.path("exhausted_at").asText());
+    assertEquals("2159-05-15T07:35:11.104Z", rule.path("exhausted_at").asString());
   }
 
   @Test
@@ -111,11 +111,11 @@ final class FormsTest extends SharedServer {
 
   @Test
   void onlyConfigurableKindsReturnTheirDefaultFormat() throws Exception {
-    assertEquals("canonical", stored("{\"kind\":\"uuid7\"}").path("rendering").asText());
+    assertEquals("canonical", stored("{\"kind\":\"uuid7\"}").path("rendering").asString());
     server.node.reset();
     JsonNode narrow = stored("{\"kind\":\"snowflake53\"}");
     assertEquals(5, narrow.path("layout").path("worker_bits").asInt());
-    assertEquals("2093-09-06T15:47:35.552Z", narrow.path("exhausted_at").asText());
+    assertEquals("2093-09-06T15:47:35.552Z", narrow.path("exhausted_at").asString());
     server.node.reset();
     JsonNode ulid = stored("{\"kind\":\"ulid\"}");
     for (String field : List.of("rendering", "prefix", "layout", "exhausted_at")) {
@@ -123,7 +123,7 @@ final class FormsTest extends SharedServer {
     }
     server.node.reset();
     assertEquals(
-        "2150-06-19T23:21:36Z", stored("{\"kind\":\"ksuid\"}").path("exhausted_at").asText());
+        "2150-06-19T23:21:36Z", stored("{\"kind\":\"ksuid\"}").path("exhausted_at").asString());
   }
 
   @ParameterizedTest
@@ -133,7 +133,7 @@ final class FormsTest extends SharedServer {
         rendering,
         stored("{\"kind\":\"uuid4\",\"rendering\":\"%s\"}".formatted(rendering))
             .path("rendering")
-            .asText());
+            .asString());
   }
 
   @ParameterizedTest
@@ -143,7 +143,7 @@ final class FormsTest extends SharedServer {
         prefix,
         stored("{\"kind\":\"typeid\",\"prefix\":\"%s\"}".formatted(prefix))
             .path("prefix")
-            .asText());
+            .asString());
   }
 
   @ParameterizedTest
@@ -190,7 +190,7 @@ final class FormsTest extends SharedServer {
     assertProblem(reply, 422, "rule_invalid");
     assertFaults(reply, "layout.epoch");
     assertTrue(
-        reply.json().path("detail").asText().contains("\"2010-11-04T01:42:54.657Z\""),
+        reply.json().path("detail").asString().contains("\"2010-11-04T01:42:54.657Z\""),
         reply.body());
   }
 

@@ -4,7 +4,6 @@ import static io.tidemark.http.ProblemAssertions.assertProblem;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.tidemark.http.RunningServer.Reply;
 import java.util.ArrayList;
 import java.util.List;
@@ -14,6 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
 
 /** The gap report, and giving reasons for missing numbers. */
 final class GapsTest extends RegisterServer {
@@ -59,7 +59,7 @@ final class GapsTest extends RegisterServer {
       page =
           ok(
               server.get(
-                  GAPS + "?" + query + "&page_token=" + page.path("next_page_token").asText()));
+                  GAPS + "?" + query + "&page_token=" + page.path("next_page_token").asString()));
     }
   }
 
@@ -180,7 +180,7 @@ final class GapsTest extends RegisterServer {
     }
     assertEquals(List.of("A/2026/1", "A/2026/3"), gaps("series=A&limit=1", "first"));
     assertEquals(
-        "page_token_invalid", server.get(GAPS + "?page_token=A~1").json().path("code").asText());
+        "page_token_invalid", server.get(GAPS + "?page_token=A~1").json().path("code").asString());
   }
 
   @ParameterizedTest

@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.tidemark.core.namespace.Kind;
 import io.tidemark.core.value.NamespaceName;
 import io.tidemark.http.RunningServer.Reply;
@@ -31,6 +30,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
 
 final class GenerateTest extends SharedServer {
 
@@ -44,8 +44,8 @@ final class GenerateTest extends SharedServer {
     assertEquals("application/json", reply.header("Content-Type"));
     assertEquals("no-store", reply.header("Cache-Control"));
     assertEquals(Set.of("id"), names(reply.json()));
-    assertTrue(reply.json().path("id").asText().matches(UUID));
-    assertTrue(reply.json().path("id").isTextual());
+    assertTrue(reply.json().path("id").asString().matches(UUID));
+    assertTrue(reply.json().path("id").isString());
     assertIssued(new Source.OfNamespace(NamespaceName.DEFAULT), 1);
   }
 
@@ -127,7 +127,7 @@ final class GenerateTest extends SharedServer {
     Reply reply = server.post("/generate", "{\"count\":10000}");
     assertEquals(200, reply.status());
     List<String> ids = new ArrayList<>();
-    reply.json().path("ids").forEach(id -> ids.add(id.asText()));
+    reply.json().path("ids").forEach(id -> ids.add(id.asString()));
     assertEquals(10_000, ids.size());
     assertEquals(10_000, Set.copyOf(ids).size());
     assertEquals(ids.stream().sorted().toList(), ids);
@@ -201,7 +201,7 @@ final class GenerateTest extends SharedServer {
     Reply reply = server.post("/generate", "{\"count\":%s}".formatted(count));
     assertProblem(reply, 422, "request_invalid");
     assertFaults(reply, "count");
-    assertTrue(reply.json().path("detail").asText().contains("from 1 to 10000"), reply.body());
+    assertTrue(reply.json().path("detail").asString().contains("from 1 to 10000"), reply.body());
     assertTrue(server.node.issued.isEmpty());
   }
 
@@ -252,7 +252,7 @@ final class GenerateTest extends SharedServer {
       byte[] bytes = HexFormat.of().parseHex("7b22" + hex + "223a317d");
       Reply reply = server.send("POST", "/generate", BodyPublishers.ofByteArray(bytes));
       assertProblem(reply, 400, "request_malformed");
-      assertTrue(reply.json().path("detail").asText().contains("UTF-8"), hex);
+      assertTrue(reply.json().path("detail").asString().contains("UTF-8"), hex);
     }
     byte[] utf16 = "{}".getBytes(StandardCharsets.UTF_16BE);
     assertProblem(
@@ -329,7 +329,7 @@ final class GenerateTest extends SharedServer {
   void anUnknownNamespaceIsNotFound() throws Exception {
     Reply reply = server.post("/generate", "{\"namespace\":\"nowhere\"}");
     assertProblem(reply, 404, "namespace_not_found");
-    assertEquals("refused", reply.json().path("outcome").asText());
+    assertEquals("refused", reply.json().path("outcome").asString());
   }
 
   @ParameterizedTest
@@ -418,7 +418,7 @@ final class GenerateTest extends SharedServer {
     server.node.problem = Problem.unknown(Problem.Code.NO_QUORUM, "no answer came", false);
     Reply reply = server.post("/generate", "{}");
     assertProblem(reply, 503, "no_quorum");
-    assertEquals("unknown", reply.json().path("outcome").asText());
+    assertEquals("unknown", reply.json().path("outcome").asString());
     assertTrue(reply.json().path("retryable").asBoolean());
   }
 
@@ -470,7 +470,7 @@ final class GenerateTest extends SharedServer {
                         .post("/generate", "{\"count\":7}")
                         .json()
                         .path("ids")
-                        .forEach(id -> ids.add(id.asText()));
+                        .forEach(id -> ids.add(id.asString()));
                   }
                   return true;
                 }));
@@ -500,7 +500,7 @@ final class GenerateTest extends SharedServer {
 
   private static Set<String> names(JsonNode object) {
     Set<String> names = new TreeSet<>();
-    object.fieldNames().forEachRemaining(names::add);
+    names.addAll(object.propertyNames());
     return names;
   }
 

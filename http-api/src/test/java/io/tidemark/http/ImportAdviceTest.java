@@ -4,10 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
 
 /** What an import shows and advises before it writes. */
 final class ImportAdviceTest extends RegisterServer {
@@ -32,7 +32,7 @@ final class ImportAdviceTest extends RegisterServer {
     for (Map.Entry<String, String> row : codes.entrySet()) {
       assertEquals(
           row.getValue(),
-          importRows("a", row.getKey(), "dry_run").json().at("/errors/0/code").asText(),
+          importRows("a", row.getKey(), "dry_run").json().at("/errors/0/code").asString(),
           row.getKey());
     }
 

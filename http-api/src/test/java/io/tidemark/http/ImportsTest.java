@@ -3,7 +3,6 @@ package io.tidemark.http;
 import static io.tidemark.http.ProblemAssertions.assertProblem;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.tidemark.access.Grant;
 import io.tidemark.access.Grants;
 import io.tidemark.access.NamePattern;
@@ -11,6 +10,7 @@ import io.tidemark.access.Role;
 import io.tidemark.core.value.TenantId;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
 
 /** What an import reports, and how a later one corrects it. */
 final class ImportsTest extends RegisterServer {
@@ -40,7 +40,7 @@ final class ImportsTest extends RegisterServer {
 
     JsonNode result = ok(importRows("a", "{'id':'A-202603-007'}"));
 
-    assertEquals(id(generate("a", "ref=r&series=A")), result.at("/lines/0/next_id").asText());
+    assertEquals(id(generate("a", "ref=r&series=A")), result.at("/lines/0/next_id").asString());
   }
 
   @Test

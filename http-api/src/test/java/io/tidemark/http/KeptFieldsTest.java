@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.nimbusds.jose.jwk.Curve;
 import com.nimbusds.jose.jwk.JWKSet;
 import com.nimbusds.jose.jwk.gen.ECKeyGenerator;
@@ -24,6 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
+import tools.jackson.databind.JsonNode;
 
 /** A write that replaces something keeps the safeguards that it omits. */
 final class KeptFieldsTest extends RegisterServer {
@@ -105,7 +105,7 @@ final class KeptFieldsTest extends RegisterServer {
     assertKept(kept, put(NAMESPACE, rule));
     JsonNode stored = ok(server.get(NAMESPACE, asRoot));
     assertEquals(set.json().required(field), stored.path(field));
-    assertEquals("", stored.path("description").asText());
+    assertEquals("", stored.path("description").asString());
 
     assertEquals(
         safeguard == Safeguard.CLOSED_THROUGH ? stored.path(field) : unset,
@@ -136,7 +136,7 @@ final class KeptFieldsTest extends RegisterServer {
     ok(server.delete(NAMESPACE, asRoot));
 
     Reply preview = server.post(NAMESPACE + "/preview", json("{'kind':'sequence'}"), asRoot);
-    assertEquals("500", ok(preview).at("/examples/0").asText());
+    assertEquals("500", ok(preview).at("/examples/0").asString());
   }
 
   @Test

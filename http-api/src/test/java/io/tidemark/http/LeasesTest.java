@@ -15,9 +15,9 @@ final class LeasesTest extends SharedServer {
     assertProblem(server.get("/v1/leases/till"), 404, "lease_not_found");
     Reply held = server.put("/v1/leases/till", "{\"holder\":\"pod-7\",\"ttl\":\"30s\"}");
     assertEquals(200, held.status());
-    String token = held.json().path("token").textValue();
+    String token = held.json().path("token").stringValue();
     assertEquals(30_000, held.json().path("ttl_remaining_millis").asLong());
-    assertEquals("pod-7", server.get("/v1/leases/till").json().path("holder").asText());
+    assertEquals("pod-7", server.get("/v1/leases/till").json().path("holder").asString());
     FutureTask<Reply> watch =
         new FutureTask<>(() -> server.get("/v1/leases/till?wait=15s&token=" + token));
     int reads = server.node.member().log.readCount();
@@ -54,8 +54,8 @@ final class LeasesTest extends SharedServer {
         ok(server.put("/v1/worker-pools/orders/leases/pod-8", "{\"bits\":10}"))
             .path("worker")
             .asInt());
-    assertEquals("2026-12-18T12:00:00Z", claimed.json().path("not_before").asText());
-    assertEquals("2026-12-18T12:01:00Z", claimed.json().path("not_after").asText());
+    assertEquals("2026-12-18T12:00:00Z", claimed.json().path("not_before").asString());
+    assertEquals("2026-12-18T12:01:00Z", claimed.json().path("not_after").asString());
     assertProblem(
         server.put("/v1/worker-pools/orders/leases/pod-7", "{\"bits\":13}"),
         422,

@@ -4,9 +4,9 @@ import static io.tidemark.http.ProblemAssertions.assertProblem;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 final class LogsTest extends SharedServer {
 
@@ -15,7 +15,7 @@ final class LogsTest extends SharedServer {
     server.get("/v1/namespaces/nowhere", "X-Request-Id", "logs-test-1");
     server.post("/generate", "{\"count\":0}", "X-Request-Id", "logs-test-2");
     JsonNode first = new JsonMapper().readTree(server.get("/logs?request_id=logs-test-1").body());
-    assertEquals("/v1/namespaces/nowhere", first.path("path").asText());
+    assertEquals("/v1/namespaces/nowhere", first.path("path").asString());
     assertEquals(404, first.path("status").asInt());
     assertTrue(first.path("micros").asLong() > 0);
     assertTrue(

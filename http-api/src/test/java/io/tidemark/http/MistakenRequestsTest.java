@@ -5,9 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
 
 /** The warnings and the limits of a rule that catch mistaken requests for IDs. */
 final class MistakenRequestsTest extends RegisterServer {
@@ -74,7 +74,7 @@ final class MistakenRequestsTest extends RegisterServer {
                   .formatted(mode)));
 
       assertProblem(generate(mode, "count=10"), 507, "sequence_exhausted");
-      assertEquals("N9", ok(generate(mode, "count=9")).at("/ids/8").asText());
+      assertEquals("N9", ok(generate(mode, "count=9")).at("/ids/8").asString());
       assertProblem(generate(mode, ""), 507, "sequence_exhausted");
       assertProblem(generate(mode, "ref=r"), 507, "sequence_exhausted");
     }
@@ -86,7 +86,7 @@ final class MistakenRequestsTest extends RegisterServer {
     ok(open("t", "{'namespace':'a','series':'MH'}"));
 
     assertProblem(generate("a", "ref=r&series=MH"), 507, "sequence_exhausted");
-    assertEquals("MH/9", ok(commit("t")).at("/reserved/0/ids/0").asText());
+    assertEquals("MH/9", ok(commit("t")).at("/reserved/0/ids/0").asString());
     assertProblem(open("u", "{'namespace':'a','series':'MH'}"), 507, "sequence_exhausted");
     gapless("a", "{series}/{seq:1+}", "'max_length':5,'start':9");
     assertEquals("MH/10", id(generate("a", "ref=r&series=MH")));

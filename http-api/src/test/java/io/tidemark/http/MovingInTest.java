@@ -4,9 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
 
 /** Follows the guide to moving in, and then the one to payments. */
 final class MovingInTest extends SharedServer {
@@ -30,13 +30,13 @@ final class MovingInTest extends SharedServer {
 
     JsonNode opened =
         ok(server.put("/v1/transactions/order-1", "{\"reserve\":[{\"namespace\":\"sales\"}]}"));
-    assertEquals("committed", opened.path("state").asText());
-    assertEquals("1", opened.at("/reserved/0/ids/0").asText());
+    assertEquals("committed", opened.path("state").asString());
+    assertEquals("1", opened.at("/reserved/0/ids/0").asString());
     assertEquals(
         "1",
         ok(server.post("/generate", "{\"namespace\":\"sales\",\"ref\":\"order-1\"}"))
             .path("id")
-            .asText());
+            .asString());
   }
 
   @Test

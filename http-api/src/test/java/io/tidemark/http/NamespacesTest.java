@@ -5,8 +5,6 @@ import static io.tidemark.http.ProblemAssertions.assertProblem;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.tidemark.core.namespace.Kind;
 import io.tidemark.core.namespace.NamespaceCommand;
 import io.tidemark.core.namespace.NamespaceRule;
@@ -27,6 +25,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 final class NamespacesTest extends SharedServer {
 
@@ -61,7 +61,7 @@ final class NamespacesTest extends SharedServer {
     Reply changed = server.put(ORDERS, "{\"kind\":\"sequence\",\"description\":\"invoices\"}");
     assertEquals(200, changed.status(), changed.body());
     assertEquals("\"2\"", changed.header("ETag"));
-    assertEquals("invoices", changed.json().path("description").asText());
+    assertEquals("invoices", changed.json().path("description").asString());
   }
 
   @Test
@@ -76,7 +76,7 @@ final class NamespacesTest extends SharedServer {
   void anEmptyRuleDefaultsToUuid7() throws Exception {
     Reply reply = server.put(ORDERS, "{}");
     assertEquals(201, reply.status());
-    assertEquals("uuid7", reply.json().path("kind").asText());
+    assertEquals("uuid7", reply.json().path("kind").asString());
     assertTrue(reply.json().path("mode").isMissingNode());
     assertTrue(reply.json().path("frozen").asBoolean());
   }
@@ -97,7 +97,7 @@ final class NamespacesTest extends SharedServer {
   void everyKindCanBeStored(String kind) throws Exception {
     Reply reply = server.put(ORDERS, "{\"kind\":\"%s\"}".formatted(kind));
     assertEquals(201, reply.status(), reply.body());
-    assertEquals(kind, reply.json().path("kind").asText());
+    assertEquals(kind, reply.json().path("kind").asString());
   }
 
   @Test
@@ -112,24 +112,24 @@ final class NamespacesTest extends SharedServer {
             """);
     assertEquals(201, reply.status(), reply.body());
     JsonNode rule = reply.json();
-    assertEquals("monotonic", rule.path("mode").asText());
-    assertEquals("9007199254740992", rule.path("start").asText());
-    assertTrue(rule.path("start").isTextual());
-    assertEquals("5", rule.path("step").asText());
+    assertEquals("monotonic", rule.path("mode").asString());
+    assertEquals("9007199254740992", rule.path("start").asString());
+    assertTrue(rule.path("start").isString());
+    assertEquals("5", rule.path("step").asString());
     assertTrue(rule.path("max").isNull(), "the largest value that there is means no maximum");
-    assertEquals("10", rule.path("range_size_min").asText());
-    assertEquals("20", rule.path("range_size_max").asText());
-    assertEquals("billing", rule.path("labels").path("team").asText());
-    assertEquals("\u00fc", rule.path("description").asText());
+    assertEquals("10", rule.path("range_size_min").asString());
+    assertEquals("20", rule.path("range_size_max").asString());
+    assertEquals("billing", rule.path("labels").path("team").asString());
+    assertEquals("\u00fc", rule.path("description").asString());
   }
 
   @Test
   void anOmittedRangeSizeIsAdjustedToTheGivenOne() throws Exception {
     JsonNode small = server.put(ORDERS, "{\"kind\":\"sequence\",\"range_size_max\":\"10\"}").json();
-    assertEquals("10", small.path("range_size_min").asText());
+    assertEquals("10", small.path("range_size_min").asString());
     JsonNode large =
         server.put(ORDERS, "{\"kind\":\"sequence\",\"range_size_min\":\"20000000\"}").json();
-    assertEquals("20000000", large.path("range_size_max").asText());
+    assertEquals("20000000", large.path("range_size_max").asString());
   }
 
   @ParameterizedTest
@@ -179,7 +179,7 @@ final class NamespacesTest extends SharedServer {
     Reply reply = server.put(ORDERS, rule);
     assertProblem(reply, 422, "rule_invalid");
     assertFaults(reply, field);
-    assertTrue(reply.json().path("detail").asText().contains("orders"));
+    assertTrue(reply.json().path("detail").asString().contains("orders"));
     assertTrue(server.node.changes().isEmpty(), "the node was not called");
   }
 
@@ -223,7 +223,7 @@ final class NamespacesTest extends SharedServer {
             server.post(path + "/raise", "{\"to\":5}"))) {
       assertProblem(reply, 422, "request_invalid");
       assertFaults(reply, "name");
-      assertTrue(reply.json().path("detail").asText().contains("a-z"), "the syntax is explained");
+      assertTrue(reply.json().path("detail").asString().contains("a-z"), "the syntax is explained");
     }
   }
 
@@ -242,9 +242,9 @@ final class NamespacesTest extends SharedServer {
     Reply reply = server.get(ORDERS);
     assertEquals(200, reply.status());
     assertEquals("\"1\"", reply.header("ETag"));
-    assertEquals("orders", reply.json().path("name").asText());
-    assertTrue(reply.json().path("high_water_mark").isTextual());
-    assertEquals("9007199254740993", reply.json().path("high_water_mark").asText());
+    assertEquals("orders", reply.json().path("name").asString());
+    assertTrue(reply.json().path("high_water_mark").isString());
+    assertEquals("9007199254740993", reply.json().path("high_water_mark").asString());
     Reply byDefault = server.get("/v1/namespaces/default");
     assertTrue(byDefault.json().path("high_water_mark").isNull());
     assertProblem(server.get("/v1/namespaces/nowhere"), 404, "namespace_not_found");
@@ -304,8 +304,8 @@ final class NamespacesTest extends SharedServer {
       Reply reply =
           server.get("/v1/namespaces?limit=2" + (token.isEmpty() ? "" : "&page_token=" + token));
       assertEquals(200, reply.status(), reply.body());
-      reply.json().path("namespaces").forEach(one -> names.add(one.path("name").asText()));
-      token = reply.json().path("next_page_token").asText("");
+      reply.json().path("namespaces").forEach(one -> names.add(one.path("name").asString()));
+      token = reply.json().path("next_page_token").asString("");
       pages++;
     } while (!token.isEmpty());
     assertEquals(List.of("a", "b", "c", "d", "default"), names);
@@ -318,7 +318,7 @@ final class NamespacesTest extends SharedServer {
     server.put(ORDERS, SEQUENCE);
     Reply reply = server.delete(ORDERS);
     assertEquals(200, reply.status(), reply.body());
-    assertEquals("orders", reply.json().path("name").asText());
+    assertEquals("orders", reply.json().path("name").asString());
     assertTrue(reply.json().path("deleted").asBoolean());
     assertEquals("[\"n1\",\"n2\"]", reply.json().path("in_force_on").toString());
     assertEquals(
@@ -342,7 +342,7 @@ final class NamespacesTest extends SharedServer {
             .post(ORDERS + "/raise", "{\"to\":\"9223372035854775807\"}")
             .json()
             .path("to")
-            .asText());
+            .asString());
 
     assertProblem(server.post(ORDERS + "/raise", "{\"to\":5000}"), 409, "mark_not_raised");
   }
@@ -410,10 +410,10 @@ final class NamespacesTest extends SharedServer {
          "early":"10d","chronological":true,"series_counter":"shared","retention":"3650d"}
         """);
     Reply patched = patch("{\"description\":\"x\"}");
-    assertEquals("10d", patched.json().path("early").asText(), patched.body());
+    assertEquals("10d", patched.json().path("early").asString(), patched.body());
     assertTrue(patched.json().path("chronological").asBoolean());
-    assertEquals("shared", patched.json().path("series_counter").asText());
-    assertEquals("3650d", patched.json().path("retention").asText());
+    assertEquals("shared", patched.json().path("series_counter").asString());
+    assertEquals("3650d", patched.json().path("retention").asString());
     assertProblem(
         server.put(ORDERS, "{\"kind\":\"sequence\",\"series_counter\":\"own\"}"),
         422,
@@ -425,7 +425,7 @@ final class NamespacesTest extends SharedServer {
   void onlySnowflakesTakeWorkersAndOnlyThoseThatFit() throws Exception {
     server.put(ORDERS, "{\"kind\":\"snowflake\",\"workers\":\"512-1023\"}");
     Reply patched = patch("{\"description\":\"x\"}");
-    assertEquals("512-1023", patched.json().path("workers").asText(), patched.body());
+    assertEquals("512-1023", patched.json().path("workers").asString(), patched.body());
     for (String kind : new String[] {"snowflake53", "ulid"}) {
       assertProblem(
           server.put(ORDERS, "{\"kind\":\"%s\",\"workers\":\"512-1023\"}".formatted(kind)),
@@ -440,7 +440,7 @@ final class NamespacesTest extends SharedServer {
         NAME,
         "{\"kind\":\"sequence\",\"mode\":\"gapless\",\"template\":\"{series}/{date:yyyyMM}/{seq}\",\"reset\":\"monthly\",\"late\":\"30d\"}");
     Reply reply = server.post(ORDERS + "/preview?series=a&date=2026-11-30", "");
-    assertEquals("a/202611/1", reply.json().path("examples").path(0).asText(), reply.body());
+    assertEquals("a/202611/1", reply.json().path("examples").path(0).asString(), reply.body());
     assertProblem(server.post(ORDERS + "/preview?date=today", ""), 422, "request_invalid");
   }
 
@@ -449,13 +449,13 @@ final class NamespacesTest extends SharedServer {
     createNamespace(
         NAME, "{\"kind\":\"sequence\",\"template\":\"{date:yyyy}-{seq}\",\"reset\":\"yearly\"}");
     JsonNode own = ok(server.post(ORDERS + "/preview", ""));
-    assertEquals("orders", own.path("name").asText());
-    assertEquals("2026", own.path("period").asText());
-    assertEquals("2026-1", own.at("/examples/0").asText());
+    assertEquals("orders", own.path("name").asString());
+    assertEquals("2026", own.path("period").asString());
+    assertEquals("2026-1", own.at("/examples/0").asString());
     assertTrue(own.path("warnings").isArray());
     Reply given =
         server.post(ORDERS + "/preview", "{\"kind\":\"sequence\",\"template\":\"A-{seq}\"}");
-    assertEquals("A-1", given.json().path("examples").get(0).asText(), given.body());
+    assertEquals("A-1", given.json().path("examples").get(0).asString(), given.body());
     assertProblem(
         server.post(ORDERS + "/preview", "{\"kind\":\"sequence\",\"template\":\"A\"}"),
         422,
@@ -468,7 +468,7 @@ final class NamespacesTest extends SharedServer {
     assertEquals(
         "digits with a Luhn check look like card numbers, and tools that scan for those mask"
             + " or block them; put a letter in front, or use {check:damm} or {check:verhoeff}",
-        ok(server.post(ORDERS + "/preview", rule)).at("/warnings/0").asText());
+        ok(server.post(ORDERS + "/preview", rule)).at("/warnings/0").asString());
   }
 
   @Test
@@ -477,9 +477,9 @@ final class NamespacesTest extends SharedServer {
         server.put(
             ORDERS,
             "{\"kind\":\"sequence\",\"template\":\"{date:yyyy}-{seq:4}\",\"reset\":\"yearly\"}");
-    assertEquals("{date:yyyy}-{seq:4}", created.json().path("template").asText(), created.body());
-    assertEquals("yearly", created.json().path("reset").asText());
-    assertEquals("UTC", created.json().path("zone").asText());
+    assertEquals("{date:yyyy}-{seq:4}", created.json().path("template").asString(), created.body());
+    assertEquals("yearly", created.json().path("reset").asString());
+    assertEquals("UTC", created.json().path("zone").asString());
   }
 
   @ParameterizedTest
@@ -496,10 +496,10 @@ final class NamespacesTest extends SharedServer {
     Reply refused = server.put(ORDERS, rule);
     assertProblem(refused, 422, "rule_invalid");
     assertFaults(refused, "kind");
-    assertTrue(refused.json().path("detail").asText().contains("sequence"), refused.body());
+    assertTrue(refused.json().path("detail").asString().contains("sequence"), refused.body());
     JsonNode kept = server.get(ORDERS).json();
-    assertEquals("sequence", kept.path("kind").asText());
-    assertEquals("500", kept.path("start").asText());
+    assertEquals("sequence", kept.path("kind").asString());
+    assertEquals("500", kept.path("start").asString());
     assertEquals(1, kept.path("generation").asInt());
   }
 
@@ -508,7 +508,7 @@ final class NamespacesTest extends SharedServer {
     server.put(ORDERS, "");
     Reply changed = server.put(ORDERS, "{\"description\":\"tickets\"}", "If-Match", "\"1\"");
     assertEquals(200, changed.status(), changed.body());
-    assertEquals("tickets", changed.json().path("description").asText());
+    assertEquals("tickets", changed.json().path("description").asString());
     assertProblem(server.put(ORDERS, "{}", "If-Match", "\"1\""), 412, "precondition_failed");
     assertProblem(server.put(ORDERS, "{}", "If-None-Match", "*"), 412, "precondition_failed");
   }
@@ -567,7 +567,7 @@ final class NamespacesTest extends SharedServer {
     Reply changed = patch("{\"description\":\"of 2027\"}");
     assertEquals(200, changed.status(), changed.body());
     assertEquals("\"2\"", changed.header("ETag"));
-    assertEquals("of 2027", changed.json().path("description").asText());
+    assertEquals("of 2027", changed.json().path("description").asString());
     assertEquals(
         new NamespaceRule(
             before.kind(), before.sequence(), "of 2027", before.labels(), before.form(), 0),
@@ -583,7 +583,7 @@ final class NamespacesTest extends SharedServer {
         patch("{\"max\":null,\"description\":null,\"labels\":{\"a\":null,\"c\":\"3\",\"d\":null}}")
             .json();
     assertTrue(changed.path("max").isNull(), changed.toString());
-    assertEquals("", changed.path("description").asText());
+    assertEquals("", changed.path("description").asString());
     assertEquals("{\"b\":\"2\",\"c\":\"3\"}", changed.path("labels").toString());
     assertEquals("{}", patch("{\"labels\":null}").json().path("labels").toString());
   }
@@ -591,7 +591,8 @@ final class NamespacesTest extends SharedServer {
   @Test
   void aDefaultRangeSizeIsAdjustedToThePatchedOne() throws Exception {
     server.put(ORDERS, SEQUENCE);
-    assertEquals("10", patch("{\"range_size_max\":\"10\"}").json().path("range_size_min").asText());
+    assertEquals(
+        "10", patch("{\"range_size_max\":\"10\"}").json().path("range_size_min").asString());
     assertFaults(patch("{\"range_size_max\":\"9\"}"), "range_size_max");
   }
 
@@ -624,8 +625,8 @@ final class NamespacesTest extends SharedServer {
     server.put(ORDERS, SEQUENCE);
     overtake(1, SequenceRule.plain(SequenceMode.RANGE, 1, 1, 777, new RangeSize(100, 200)));
     JsonNode changed = patch("{\"description\":\"mine\"}").json();
-    assertEquals("777", changed.path("max").asText(), changed.toString());
-    assertEquals("mine", changed.path("description").asText());
+    assertEquals("777", changed.path("max").asString(), changed.toString());
+    assertEquals("mine", changed.path("description").asString());
     assertEquals(3, changed.path("generation").asInt());
   }
 
@@ -674,6 +675,7 @@ final class NamespacesTest extends SharedServer {
     server.put("/v1/namespaces/orders", "{}");
 
     assertEquals(
-        List.of("orders"), server.get("/v1/namespaces?search=rde").json().findValuesAsText("name"));
+        List.of("orders"),
+        server.get("/v1/namespaces?search=rde").json().findValuesAsString("name"));
   }
 }

@@ -5,8 +5,6 @@ import static io.tidemark.http.ProblemAssertions.assertProblem;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.tidemark.access.AccessMode;
 import io.tidemark.core.namespace.Kind;
 import io.tidemark.core.state.HistoryLimits;
@@ -45,6 +43,8 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 final class ObservationTest extends SharedServer {
 
@@ -369,8 +369,8 @@ final class ObservationTest extends SharedServer {
 
     JsonNode worst = server.get("/v1/cluster/findings").json().at("/findings/0");
 
-    assertEquals("quorum", worst.path("check").asText());
-    assertEquals("critical", worst.path("severity").asText());
+    assertEquals("quorum", worst.path("check").asString());
+    assertEquals("critical", worst.path("severity").asString());
   }
 
   @Test
@@ -426,8 +426,8 @@ final class ObservationTest extends SharedServer {
             TenantReport.EMPTY);
     List<String> found = new ArrayList<>();
     for (JsonNode finding : server.get("/v1/cluster/findings").json().required("findings")) {
-      if (finding.path("check").asText().equals("encryption")) {
-        found.add(finding.path("severity").asText() + " " + finding.path("message").asText());
+      if (finding.path("check").asString().equals("encryption")) {
+        found.add(finding.path("severity").asString() + " " + finding.path("message").asString());
       }
     }
     return found;

@@ -57,7 +57,7 @@ final class OnceTest extends SharedServer {
         server.post("/generate?namespace=invoices&ref=a%2Fb%2Bc%20d", "", "Idempotency-Key", "k");
     assertEquals(first.body(), again.body());
     Reply found = server.get("/v1/namespaces/invoices/refs/a/b+c%20d");
-    assertEquals("a/b+c d", found.json().path("ref").asText(), found::toString);
+    assertEquals("a/b+c d", found.json().path("ref").asString(), found::toString);
     assertEquals(first.json().path("id"), found.json().path("id"));
     assertProblem(server.get("/v1/namespaces/invoices/refs/none"), 404, "ref_not_found");
     Reply erased =
@@ -86,7 +86,7 @@ final class OnceTest extends SharedServer {
   void anInvalidSeriesIsRefused(String body) throws Exception {
     Reply refused = server.post("/generate", body);
     assertProblem(refused, 422, "request_invalid");
-    assertEquals("series", refused.json().at("/errors/0/field").asText());
+    assertEquals("series", refused.json().at("/errors/0/field").asString());
   }
 
   @Test

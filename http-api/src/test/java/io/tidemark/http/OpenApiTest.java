@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.networknt.schema.InputFormat;
 import com.networknt.schema.SchemaLocation;
 import com.networknt.schema.SchemaRegistry;
@@ -23,6 +22,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
 
 /** Tests the document itself. {@link Contract} checks the server against it. */
 final class OpenApiTest extends SharedServer {
@@ -50,16 +50,17 @@ final class OpenApiTest extends SharedServer {
             .validate(Contract.DOCUMENT.toString(), InputFormat.JSON));
     for (JsonNode reference : Contract.DOCUMENT.findValues("$ref")) {
       assertFalse(
-          Contract.DOCUMENT.at(reference.asText().substring(1)).isMissingNode(), reference::asText);
+          Contract.DOCUMENT.at(reference.asString().substring(1)).isMissingNode(),
+          reference::asString);
     }
   }
 
   /** The schema allows these to be missing, but linters such as Redocly's report them. */
   @Test
   void theDocumentHasAServerAndDescribesItsTags() {
-    assertEquals("/", Contract.DOCUMENT.at("/servers/0/url").asText());
+    assertEquals("/", Contract.DOCUMENT.at("/servers/0/url").asString());
     for (JsonNode tag : Contract.DOCUMENT.path("tags")) {
-      assertFalse(tag.path("description").asText().isEmpty(), tag::toString);
+      assertFalse(tag.path("description").asString().isEmpty(), tag::toString);
     }
   }
 
@@ -72,11 +73,11 @@ final class OpenApiTest extends SharedServer {
         .forEachEntry(
             (path, methods) ->
                 methods
-                    .fieldNames()
-                    .forEachRemaining(
+                    .propertyNames()
+                    .forEach(
                         method -> described.add(method.toUpperCase(Locale.ROOT) + " " + path)));
     assertEquals(routes(), described);
-    List<String> ids = Contract.DOCUMENT.findValuesAsText("operationId");
+    List<String> ids = Contract.DOCUMENT.findValuesAsString("operationId");
     assertEquals(described.size(), Set.copyOf(ids).size(), ids::toString);
   }
 
@@ -105,12 +106,12 @@ final class OpenApiTest extends SharedServer {
   void generatedClientsTolerateLaterReleases() {
     List<String> references = new ArrayList<>(List.of("#/components/schemas/Problem"));
     for (JsonNode responses : Contract.DOCUMENT.findValues("responses")) {
-      references.addAll(responses.findValuesAsText("$ref"));
+      references.addAll(responses.findValuesAsString("$ref"));
     }
     for (int i = 0; i < references.size(); i++) {
       String reference = references.get(i);
       JsonNode schema = Contract.DOCUMENT.at(reference.substring(1));
-      schema.findValuesAsText("$ref").stream()
+      schema.findValuesAsString("$ref").stream()
           .filter(part -> !references.contains(part))
           .forEach(references::add);
       if (reference.startsWith("#/components/schemas/")) {
@@ -140,9 +141,9 @@ final class OpenApiTest extends SharedServer {
   @Test
   void noSummaryBreaksOff() {
     for (JsonNode operation : Contract.DOCUMENT.findParents("operationId")) {
-      String summary = operation.path("summary").asText();
+      String summary = operation.path("summary").asString();
       assertEquals(summary.strip(), summary);
-      assertFalse(operation.path("description").asText().matches("(?s)[a-z0-9].*"), summary);
+      assertFalse(operation.path("description").asString().matches("(?s)[a-z0-9].*"), summary);
     }
   }
 
@@ -155,10 +156,10 @@ final class OpenApiTest extends SharedServer {
     JsonNode codes = schemas.at("/Problem/properties/code/x-extensible-enum");
     assertEquals(
         Stream.of(Problem.Code.values()).map(Problem.Code::word).toList(),
-        codes.valueStream().map(JsonNode::asText).toList());
+        codes.valueStream().map(JsonNode::asString).toList());
     assertEquals(codes, schemas.at("/ProblemCode/enum"));
-    assertEquals("open", schemas.at("/TransactionState/enum/0").asText());
-    assertEquals("TRANSACTION_OPEN", schemas.at("/TransactionState/x-enum-varnames/0").asText());
+    assertEquals("open", schemas.at("/TransactionState/enum/0").asString());
+    assertEquals("TRANSACTION_OPEN", schemas.at("/TransactionState/x-enum-varnames/0").asString());
   }
 
   /** A generated client would otherwise return the whole body as a string. */
@@ -166,10 +167,10 @@ final class OpenApiTest extends SharedServer {
   void jsonIsTheFirstMediaTypeOfEveryRequestAndResponse() {
     List<String> withAlternatives = new ArrayList<>();
     for (JsonNode operation : Contract.DOCUMENT.findParents("operationId")) {
-      String id = operation.path("operationId").asText();
+      String id = operation.path("operationId").asString();
       for (JsonNode content : operation.findValues("content")) {
         if (content.size() > 1 && content.has("application/json")) {
-          assertEquals("application/json", content.fieldNames().next(), id);
+          assertEquals("application/json", content.propertyNames().iterator().next(), id);
           withAlternatives.add(id);
         }
       }
@@ -186,7 +187,7 @@ final class OpenApiTest extends SharedServer {
     int limited = 0;
     for (var path : Contract.DOCUMENT.path("paths").properties()) {
       for (JsonNode parameter : path.getValue().at("/get/parameters")) {
-        if (parameter.path("name").asText().equals("limit")) {
+        if (parameter.path("name").asString().equals("limit")) {
           limited++;
           int max = parameter.at("/schema/maximum").asInt();
           String target = path.getKey().replaceAll("\\{\\w+}", "invoices") + "?limit=";

@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.tidemark.core.encryption.EncryptionCommand;
 import io.tidemark.core.encryption.WrappedKey;
 import io.tidemark.core.value.FeatureLevel;
@@ -46,6 +45,7 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
 
 /** The routes that commit, transfer leadership, drain and take snapshots. */
 final class OperationsTest extends SharedServer {

@@ -3,11 +3,11 @@ package io.tidemark.http;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.tidemark.http.json.ApiJson;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
 
 /** Imports that correct what an earlier import recorded. */
 final class OverwriteTest extends RegisterServer {
@@ -30,7 +30,8 @@ final class OverwriteTest extends RegisterServer {
 
   private static void assertRefused(String field, String rows) throws Exception {
     RunningServer.Reply reply = importRows("a", rows, "overwrite");
-    assertEquals("documents[0]." + field, reply.json().at("/errors/0/field").asText(), reply::body);
+    assertEquals(
+        "documents[0]." + field, reply.json().at("/errors/0/field").asString(), reply::body);
   }
 
   @Test
@@ -38,7 +39,7 @@ final class OverwriteTest extends RegisterServer {
     ok(importRows("a", WRONG));
     assertEquals(
         "needs_overwrite",
-        importRows("a", RIGHT, "update", "dry_run").json().at("/errors/0/code").asText());
+        importRows("a", RIGHT, "update", "dry_run").json().at("/errors/0/code").asString());
     assertEquals("1", fields(ok(importRows("a", RIGHT, "overwrite", "dry_run")), "updated"));
     assertEquals(List.of("2025-03-01 cancelled"), listed("a", "date state"));
 
@@ -103,7 +104,7 @@ final class OverwriteTest extends RegisterServer {
         importRows("a", "{'id':'2025-1','state':'issued'}", "dry_run")
             .json()
             .at("/errors/0/code")
-            .asText());
+            .asString());
   }
 
   @Test

@@ -46,7 +46,7 @@ final class PathIdsTest extends SharedServer {
   void aDecodedIdIsReturnedVerbatim() throws Exception {
     createNamespace("a", "{\"kind\":\"sequence\",\"template\":\"FT A/{seq}\"}");
     ok(server.post("/generate?namespace=a", ""));
-    assertEquals("FT A/1", ok(server.get("/v1/ids/FT%20A/1?namespace=a")).path("id").asText());
+    assertEquals("FT A/1", ok(server.get("/v1/ids/FT%20A/1?namespace=a")).path("id").asString());
   }
 
   @Test
@@ -59,7 +59,7 @@ final class PathIdsTest extends SharedServer {
     RunningServer.Reply reply = server.get("/v1/ids/" + path + "?namespace=default");
     assertProblem(reply, 422, "id_invalid");
     assertTrue(
-        reply.json().path("detail").asText().startsWith("'%s' is not an ID of".formatted(id)),
+        reply.json().path("detail").asString().startsWith("'%s' is not an ID of".formatted(id)),
         () -> path + ": " + reply.body());
   }
 }

@@ -24,7 +24,7 @@ final class PrincipalsTest extends SharedServer {
             .map(key -> "&principal=key:" + NamedKeys.key(key).id())
             .collect(Collectors.joining());
     return ok(server.get("/v1/principals?principal=token:corp:ann" + query, "X-API-Key", caller))
-        .findValuesAsText("name");
+        .findValuesAsString("name");
   }
 
   @Test

@@ -4,10 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.tidemark.http.RunningServer.Reply;
 import java.util.List;
 import java.util.stream.StreamSupport;
+import tools.jackson.databind.JsonNode;
 
 /** Assertions on error responses: RFC 9457 and Tidemark's extension members. */
 final class ProblemAssertions {
@@ -19,14 +19,14 @@ final class ProblemAssertions {
     assertEquals("application/problem+json", reply.header("Content-Type"));
     assertEquals("nosniff", reply.header("X-Content-Type-Options"));
     JsonNode problem = reply.json();
-    assertEquals(code, problem.path("code").asText(), reply.body());
-    assertEquals("urn:tidemark:problem:" + code, problem.path("type").asText());
+    assertEquals(code, problem.path("code").asString(), reply.body());
+    assertEquals("urn:tidemark:problem:" + code, problem.path("type").asString());
     assertEquals(status, problem.path("status").asInt());
-    assertFalse(problem.path("title").asText().isBlank());
-    assertFalse(problem.path("detail").asText().isBlank());
-    assertEquals(reply.header("X-Request-Id"), problem.path("request_id").asText());
+    assertFalse(problem.path("title").asString().isBlank());
+    assertFalse(problem.path("detail").asString().isBlank());
+    assertEquals(reply.header("X-Request-Id"), problem.path("request_id").asString());
     assertTrue(
-        List.of("refused", "unknown").contains(problem.path("outcome").asText()), reply.body());
+        List.of("refused", "unknown").contains(problem.path("outcome").asString()), reply.body());
     assertTrue(problem.path("retryable").isBoolean());
     assertEquals(
         status == 503 || status == 429,
@@ -42,8 +42,8 @@ final class ProblemAssertions {
 
   private static List<String> faults(Reply reply) {
     return StreamSupport.stream(reply.json().path("errors").spliterator(), false)
-        .peek(fault -> assertFalse(fault.path("detail").asText().isBlank()))
-        .map(fault -> fault.path("field").asText())
+        .peek(fault -> assertFalse(fault.path("detail").asString().isBlank()))
+        .map(fault -> fault.path("field").asString())
         .toList();
   }
 }

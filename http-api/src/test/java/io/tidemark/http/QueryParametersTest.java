@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.tidemark.http.RunningServer.Reply;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.nio.charset.StandardCharsets;
@@ -22,6 +21,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
 
 /**
  * A query parameter that means something on a related route, or is misspelled, is honoured or
@@ -87,7 +87,7 @@ final class QueryParametersTest extends SharedServer {
     Reply reply =
         server.send(method, path.replaceAll("\\{[^}]*}", "x1") + query, BodyPublishers.noBody());
     assertProblem(reply, 422, "request_invalid");
-    assertEquals(foreign, new TreeSet<>(reply.json().path("errors").findValuesAsText("field")));
+    assertEquals(foreign, new TreeSet<>(reply.json().path("errors").findValuesAsString("field")));
   }
 
   @ParameterizedTest
@@ -105,7 +105,7 @@ final class QueryParametersTest extends SharedServer {
     }
     Reply reply = send(route, query, "");
     assertProblem(reply, 422, "request_invalid");
-    assertEquals(refused, new TreeSet<>(reply.json().path("errors").findValuesAsText("field")));
+    assertEquals(refused, new TreeSet<>(reply.json().path("errors").findValuesAsString("field")));
   }
 
   @ParameterizedTest
@@ -113,7 +113,7 @@ final class QueryParametersTest extends SharedServer {
   void noRouteRefusesADryRunThatIsTurnedOff(String route) throws Exception {
     // The last parameter keeps the request from being carried out.
     Reply reply = send(route, "?dry_run=false&dryRun=False&dry-run=0&no_dry_run&tennant=a", "");
-    assertEquals(List.of("tennant"), reply.json().path("errors").findValuesAsText("field"));
+    assertEquals(List.of("tennant"), reply.json().path("errors").findValuesAsString("field"));
   }
 
   @ParameterizedTest
@@ -167,7 +167,7 @@ final class QueryParametersTest extends SharedServer {
   void noWriteIgnoresADryRunInItsBody(String route) throws Exception {
     Reply reply = send(route, "", "{\"dry_run\": true}");
     assertEquals(422, reply.status(), reply.body());
-    assertTrue(reply.json().findValuesAsText("field").contains("dry_run"), reply.body());
+    assertTrue(reply.json().findValuesAsString("field").contains("dry_run"), reply.body());
   }
 
   @Test
@@ -202,7 +202,7 @@ final class QueryParametersTest extends SharedServer {
   void aSlipIsRefusedWithItsCorrection(String request, String advice) throws Exception {
     Reply reply = send(request, "", "");
     assertProblem(reply, 422, "request_invalid");
-    assertTrue(reply.json().path("detail").asText().contains(advice), reply.body());
+    assertTrue(reply.json().path("detail").asString().contains(advice), reply.body());
   }
 
   private Reply send(String route, String query, String body) throws Exception {
@@ -223,7 +223,7 @@ final class QueryParametersTest extends SharedServer {
   }
 
   private static String group(JsonNode operation) {
-    String tag = operation.at("/tags/0").asText();
+    String tag = operation.at("/tags/0").asString();
     return NUMBERING.contains(tag) ? "numbering" : tag;
   }
 
@@ -231,13 +231,14 @@ final class QueryParametersTest extends SharedServer {
     return operation
         .path("parameters")
         .valueStream()
-        .filter(parameter -> parameter.path("in").asText().equals("query"))
-        .map(parameter -> parameter.path("name").asText())
+        .filter(parameter -> parameter.path("in").asString().equals("query"))
+        .map(parameter -> parameter.path("name").asString())
         .toList();
   }
 
   static List<String> fields(JsonNode operation) {
-    String schema = operation.at("/requestBody/content/application~1json/schema/$ref").asText("#");
+    String schema =
+        operation.at("/requestBody/content/application~1json/schema/$ref").asString("#");
     return Contract.DOCUMENT.at(schema.substring(1) + "/properties").properties().stream()
         .map(field -> field.getKey())
         .toList();
@@ -250,7 +251,7 @@ final class QueryParametersTest extends SharedServer {
     assertEquals(
         "date is not supported by POST /v1/transactions/{id}/commit; remove it (it belongs to POST"
             + " /generate)",
-        refused.json().path("detail").asText());
+        refused.json().path("detail").asString());
     assertFalse(server.get("/v1/transactions").body().contains("dated"));
   }
 
@@ -283,7 +284,8 @@ final class QueryParametersTest extends SharedServer {
   @Test
   void aBodyFieldInTheQueryIsRefusedWithWhereItBelongs() throws Exception {
     Reply refused = server.post("/v1/transactions/t1/void?attempt=7", "");
-    assertTrue(refused.json().path("detail").asText().contains("in the JSON body"), refused.body());
+    assertTrue(
+        refused.json().path("detail").asString().contains("in the JSON body"), refused.body());
   }
 
   @ParameterizedTest

@@ -1,10 +1,10 @@
 package io.tidemark.http;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.tidemark.http.RunningServer.Reply;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
 
 /** The base of tests of the register. Their JSON has apostrophes for quotation marks. */
 abstract class RegisterServer extends SharedServer {
@@ -25,7 +25,7 @@ abstract class RegisterServer extends SharedServer {
   }
 
   static String id(Reply reply) {
-    return ok(reply).path("id").asText();
+    return ok(reply).path("id").asString();
   }
 
   static Reply open(String id, String items, String... headers) throws Exception {

@@ -2,13 +2,13 @@ package io.tidemark.http;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Collectors;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvFileSource;
+import tools.jackson.databind.JsonNode;
 
 /**
  * A file that a release imported correctly is still imported, with the same documents and without a
@@ -27,7 +27,7 @@ final class ReleasedFilesTest extends SharedServer {
 
     JsonNode report = ok(server.post(DOCUMENTS + "/import-file?allow_missing_refs=true", text));
 
-    assertEquals(List.of(), report.required("problems").findValuesAsText("detail"), releases);
+    assertEquals(List.of(), report.required("problems").findValuesAsString("detail"), releases);
     assertEquals(
         documents,
         ok(server.get(DOCUMENTS))
@@ -39,8 +39,8 @@ final class ReleasedFilesTest extends SharedServer {
   }
 
   private static String describe(JsonNode document) {
-    return document.required("id").asText()
-        + (document.hasNonNull("date") ? " " + document.get("date").asText() : "")
-        + (document.required("state").asText().equals("cancelled") ? " cancelled" : "");
+    return document.required("id").asString()
+        + (document.hasNonNull("date") ? " " + document.get("date").asString() : "")
+        + (document.required("state").asString().equals("cancelled") ? " cancelled" : "");
   }
 }

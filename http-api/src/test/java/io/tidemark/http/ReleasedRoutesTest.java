@@ -3,7 +3,6 @@ package io.tidemark.http;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.tidemark.http.openapi.QueryParameters;
 import io.tidemark.node.service.request.ProblemException;
 import java.io.IOException;
@@ -21,6 +20,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import tools.jackson.databind.JsonNode;
 
 /** Compares the routes with those of each release, which {@code packaging/record-routes} wrote. */
 @Isolated
@@ -126,7 +126,7 @@ final class ReleasedRoutesTest {
             name,
             new Route(
                 name,
-                operation.at("/tags/0").asText(),
+                operation.at("/tags/0").asString(),
                 new HashSet<>(QueryParametersTest.parameters(operation)),
                 new HashSet<>(QueryParametersTest.fields(operation))));
       }

@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.tidemark.access.Grants;
 import io.tidemark.core.event.EventCommand;
 import io.tidemark.core.event.PersonRecord;
@@ -33,6 +32,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.JsonNode;
 
 /** The tenant, the principal and the ID of a request reach the services and the logs. */
 final class RequestContextTest extends SharedServer {
@@ -152,7 +152,7 @@ final class RequestContextTest extends SharedServer {
         "/v1/events/persons/"
             + server.node.member().read(view -> PersonRecord.nameOf(view.cluster(), ann));
     enforceAccess();
-    assertEquals(ann, ok(send("GET", path, "")).path("principal").asText());
+    assertEquals(ann, ok(send("GET", path, "")).path("principal").asString());
     change("DELETE", path, "");
     assertProblem(send("GET", path, ""), 404, "person_not_found");
   }
@@ -196,8 +196,8 @@ final class RequestContextTest extends SharedServer {
     String path = "/v1/cluster/" + operation;
     assertEquals(status, send(method, path, body).status());
     JsonNode logged = ok(server.get("/logs?request_id=" + requestId, "X-API-Key", "root"));
-    assertEquals(path, logged.path("path").asText());
-    assertEquals(PRINCIPAL, logged.path("principal").asText());
+    assertEquals(path, logged.path("path").asString());
+    assertEquals(PRINCIPAL, logged.path("principal").asString());
   }
 
   @ParameterizedTest
@@ -236,11 +236,11 @@ final class RequestContextTest extends SharedServer {
     inAcme("POST", "generate?namespace=a&ref=r", "");
     inAcme("PUT", "leases/a", "{\"holder\":\"h\"}");
     inAcme("PUT", "transactions/t1", "{}");
-    String id = inAcme("POST", "transactions/t1/compensations", call).path("id").asText();
+    String id = inAcme("POST", "transactions/t1/compensations", call).path("id").asString();
 
     JsonNode read = inAcme(method, path.replace("$ID", id), body);
 
-    assertEquals(expected, read.at(field).asText(), read::toString);
+    assertEquals(expected, read.at(field).asString(), read::toString);
   }
 
   @Test

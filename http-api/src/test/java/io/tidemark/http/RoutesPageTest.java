@@ -2,13 +2,13 @@ package io.tidemark.http;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Locale;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Keeps {@code docs/reference/routes.md} in step with the OpenAPI document. Run it with {@code
@@ -32,7 +32,7 @@ final class RoutesPageTest extends SharedServer {
     document = server.send("GET", "/openapi.json", BodyPublishers.noBody()).json();
     StringBuilder page = new StringBuilder(INTRODUCTION);
     for (JsonNode tag : document.path("tags")) {
-      page.append(section(tag.path("name").asText(), document.path("paths")));
+      page.append(section(tag.path("name").asString(), document.path("paths")));
     }
     if (Boolean.getBoolean("golden.write")) {
       Files.writeString(PAGE, page);
@@ -46,13 +46,13 @@ final class RoutesPageTest extends SharedServer {
     for (Map.Entry<String, JsonNode> path : paths.properties()) {
       for (Map.Entry<String, JsonNode> method : path.getValue().properties()) {
         JsonNode operation = method.getValue();
-        if (operation.path("tags").path(0).asText().equals(tag)) {
+        if (operation.path("tags").path(0).asString().equals(tag)) {
           section.append(
               "- `%s %s`: %s\n"
                   .formatted(
                       method.getKey().toUpperCase(Locale.ROOT),
                       path.getKey(),
-                      operation.path("summary").asText()));
+                      operation.path("summary").asString()));
         }
       }
     }

@@ -1,7 +1,5 @@
 package io.tidemark.http;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.tidemark.http.capacity.ClientLimits;
@@ -28,6 +26,8 @@ import java.time.InstantSource;
 import java.util.Locale;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /** A server on a free local port, backed by an {@link ObservedNode}. */
 final class RunningServer implements AutoCloseable {
@@ -132,11 +132,7 @@ final class RunningServer implements AutoCloseable {
     }
 
     JsonNode json() {
-      try {
-        return JSON.readTree(body());
-      } catch (IOException e) {
-        throw new AssertionError("not JSON: " + body(), e);
-      }
+      return JSON.readTree(body());
     }
 
     String header(String name) {
@@ -144,7 +140,7 @@ final class RunningServer implements AutoCloseable {
     }
 
     String code() {
-      return json().path("code").asText();
+      return json().path("code").asString();
     }
   }
 

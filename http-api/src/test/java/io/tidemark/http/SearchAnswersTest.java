@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.tidemark.access.Grants;
 import io.tidemark.core.value.TenantId;
 import java.net.URLEncoder;
@@ -12,6 +11,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
 
 /** What a support person types, and the answer that comes first. */
 final class SearchAnswersTest extends SharedServer {
@@ -52,7 +52,7 @@ final class SearchAnswersTest extends SharedServer {
         "INV-2025-32",
         "invoice 32/2025");
     assertAnswer("CN-1 was never issued", "CN-1", "credit note 1");
-    assertEquals("not_issued", search("4711").at("/matches/0/number/status").asText());
+    assertEquals("not_issued", search("4711").at("/matches/0/number/status").asString());
     assertFalse(search("4711").toString().contains("snowflake"));
   }
 
@@ -81,17 +81,17 @@ final class SearchAnswersTest extends SharedServer {
         "slips",
         "'mode':'gapless','template':'S-{date:yyyy}-{seq:4}{check:luhn}','reset':'yearly','start':202");
     post("/generate", "{'namespace':'bills','ref':'a'}");
-    String slip = ok(server.post("/generate?namespace=slips&ref=b", "")).path("id").asText();
+    String slip = ok(server.post("/generate?namespace=slips&ref=b", "")).path("id").asString();
 
     assertAnswer("RE-20260001 was issued for a", "20260001", "bill 20260001", "bill 1");
     assertAnswer("RE-20260002 was never issued. The latest is RE-20260001", "bill 20260002");
     assertAnswer(slip + " was issued for b", "slip " + slip.substring("S-2026-".length()));
-    assertEquals("not_issued", search("slip 2026").at("/matches/0/number/status").asText());
+    assertEquals("not_issued", search("slip 2026").at("/matches/0/number/status").asString());
   }
 
   @Test
   void theReadingHasTheDateThatAnImportStated() throws Exception {
-    assertEquals("2026-01-02", search("old-a").at("/matches/0/reading/date").asText());
+    assertEquals("2026-01-02", search("old-a").at("/matches/0/reading/date").asString());
   }
 
   @Test
@@ -119,7 +119,7 @@ final class SearchAnswersTest extends SharedServer {
         "INV-2026-000063 is missing: transaction order-9023 was voided (card declined)",
         "63",
         "invoice 63");
-    assertEquals("INV-2026-000032", search("57").at("/matches/0/number/gap/first").asText());
+    assertEquals("INV-2026-000032", search("57").at("/matches/0/number/gap/first").asString());
   }
 
   @Test
@@ -129,8 +129,8 @@ final class SearchAnswersTest extends SharedServer {
         "10000",
         "order 10000");
     for (String kind : List.of("snowflake", "snowflake53")) {
-      String id = ok(server.post("/generate?format=" + kind, "")).path("id").asText();
-      assertEquals(kind, search(id).at("/matches/0/reading/kind").asText());
+      String id = ok(server.post("/generate?format=" + kind, "")).path("id").asString();
+      assertEquals(kind, search(id).at("/matches/0/reading/kind").asString());
     }
   }
 
@@ -153,11 +153,14 @@ final class SearchAnswersTest extends SharedServer {
     String id = NamedKeys.key("desk").id().value();
     ok(server.post("/v1/namespaces/invoices/refs/old-c/cancel", "", desk));
 
-    assertEquals("desk", search(id, desk).at("/matches/0/key/name").asText());
+    assertEquals("desk", search(id, desk).at("/matches/0/key/name").asString());
     JsonNode found = search("old-c", desk);
     assertEquals(
         "desk",
-        found.path("names").path(found.at("/matches/0/document/cancelled_by").asText()).asText());
+        found
+            .path("names")
+            .path(found.at("/matches/0/document/cancelled_by").asString())
+            .asString());
   }
 
   @Test
@@ -181,7 +184,7 @@ final class SearchAnswersTest extends SharedServer {
 
   private static void assertAnswer(String summary, String... texts) throws Exception {
     for (String text : texts) {
-      assertEquals(summary, search(text).at("/matches/0/summary").asText(), text);
+      assertEquals(summary, search(text).at("/matches/0/summary").asString(), text);
     }
   }
 

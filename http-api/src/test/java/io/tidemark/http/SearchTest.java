@@ -4,7 +4,6 @@ import static io.tidemark.http.ProblemAssertions.assertProblem;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.tidemark.access.ApiKeyText;
 import io.tidemark.access.Grant;
 import io.tidemark.access.Grants;
@@ -16,6 +15,7 @@ import io.tidemark.node.operate.search.SearchService;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
 
 final class SearchTest extends SharedServer {
 
@@ -39,7 +39,7 @@ final class SearchTest extends SharedServer {
                 "/matches/0/namespace",
                 "/matches/0/by",
                 "/matches/0/document/id")
-            .map(path -> result.at(path).asText())
+            .map(path -> result.at(path).asString())
             .toList());
     JsonNode cancelled = ok(server.get("/v1/events?action=document.cancelled", shop));
     assertTrue(result.path("events").valueStream().anyMatch(cancelled::equals), result::toString);
@@ -47,7 +47,7 @@ final class SearchTest extends SharedServer {
         "#/components/schemas/Event",
         Contract.DOCUMENT
             .at("/components/schemas/SearchResult/properties/events/items/$ref")
-            .asText());
+            .asString());
   }
 
   @Test
@@ -56,7 +56,7 @@ final class SearchTest extends SharedServer {
       ok(server.put("/v1/transactions/t" + i, "{\"ref\":\"order-1\"}"));
     }
     JsonNode result = ok(server.get("/v1/search?q=order-1"));
-    assertEquals("false", result.path("complete").asText());
+    assertEquals("false", result.path("complete").asString());
     assertEquals(SearchService.MATCHES_MAX, result.path("matches").size());
   }
 
@@ -70,7 +70,7 @@ final class SearchTest extends SharedServer {
       assertEquals(200, reply.status(), reply::body);
       assertEquals(
           role.permissions().contains(Permission.OPERATE) ? "/v1/namespaces" : "",
-          reply.json().at("/matches/0/request/path").asText(),
+          reply.json().at("/matches/0/request/path").asString(),
           role::word);
     }
   }
@@ -84,7 +84,7 @@ final class SearchTest extends SharedServer {
         ApiJson.MAPPER
             .readTree(server.get("/logs?request_id=search-test-2").body())
             .path("path")
-            .asText());
+            .asString());
   }
 
   @Test
@@ -99,14 +99,14 @@ final class SearchTest extends SharedServer {
     String publicPart = ApiKeyText.PREFIX + "8pw2mfk3q4t6dn7a_";
     RunningServer.Reply reply = server.get("/v1/search?q=" + publicPart + "a".repeat(32));
 
-    assertEquals(publicPart + "(hidden)", reply.json().path("query").asText());
+    assertEquals(publicPart + "(hidden)", reply.json().path("query").asString());
   }
 
   @Test
   void anIdComesWithItsReading() throws Exception {
-    String id = ok(server.post("/generate?format=uuid4", "")).path("id").asText();
+    String id = ok(server.post("/generate?format=uuid4", "")).path("id").asString();
     JsonNode match = ok(server.get("/v1/search?q=" + id)).at("/matches/0");
-    assertEquals("id", match.path("type").asText());
-    assertEquals("uuid4", match.at("/reading/kind").asText());
+    assertEquals("id", match.path("type").asString());
+    assertEquals("uuid4", match.at("/reading/kind").asString());
   }
 }

@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.tidemark.http.RunningServer.Reply;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.util.ArrayList;
@@ -13,6 +12,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
 
 /** Dry runs of marks, and listing and restricting series. */
 final class SeriesAndMarksTest extends RegisterServer {
@@ -139,7 +139,7 @@ final class SeriesAndMarksTest extends RegisterServer {
       items.addAll(each(page.path(list), names));
       token =
           page.hasNonNull("next_page_token")
-              ? "&page_token=" + page.path("next_page_token").asText()
+              ? "&page_token=" + page.path("next_page_token").asString()
               : "";
     } while (!token.isEmpty());
     return items;

@@ -2,13 +2,13 @@ package io.tidemark.http;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.parallel.Isolated;
+import tools.jackson.databind.JsonNode;
 
 /**
  * The base of tests that need no server of their own. Micronaut starts once, and each test gets a
@@ -49,12 +49,12 @@ abstract class SharedServer {
 
   /** Returns the first root key, for proof of access to the node's disk. Access stays off. */
   static String createRootKey() throws Exception {
-    Path file = Path.of(ok(server.get("/v1/access/proof")).path("file").asText());
+    Path file = Path.of(ok(server.get("/v1/access/proof")).path("file").asString());
     RunningServer.Reply reply =
         server.post(
             "/v1/access/root-key", "{\"proof\":\"%s\"}".formatted(Files.readString(file).strip()));
     assertEquals(201, reply.status(), reply::body);
-    return reply.json().path("key").asText();
+    return reply.json().path("key").asString();
   }
 
   /**

@@ -5,7 +5,6 @@ import static io.tidemark.http.ProblemAssertions.assertProblem;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.tidemark.http.RunningServer.Reply;
 import io.tidemark.node.service.DocumentDate;
 import io.tidemark.node.service.IssueRequest;
@@ -15,6 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
 
 /** Rules with quarters, fiscal years and late documents. */
 class StatutoryNumberingTest extends SharedServer {
@@ -30,8 +30,8 @@ class StatutoryNumberingTest extends SharedServer {
         """;
     assertEquals(201, server.put(INVOICES, rule).status());
     JsonNode read = server.get(INVOICES).json();
-    assertEquals("yearly", read.path("reset").asText());
-    assertEquals("04-01", read.path("year_starts").asText());
+    assertEquals("yearly", read.path("reset").asString());
+    assertEquals("04-01", read.path("year_starts").asString());
     assertEquals(200, server.put(INVOICES, rule).status());
   }
 
@@ -41,7 +41,7 @@ class StatutoryNumberingTest extends SharedServer {
         "{\"kind\":\"sequence\",\"template\":\"{date:yyyy'Q'Q}-{seq}\",\"reset\":\"quarterly\"}";
     assertEquals(201, server.put(INVOICES, rule).status());
     JsonNode read = server.get(INVOICES).json();
-    assertEquals("quarterly", read.path("reset").asText());
+    assertEquals("quarterly", read.path("reset").asString());
     assertTrue(read.path("year_starts").isMissingNode());
   }
 
@@ -89,7 +89,7 @@ class StatutoryNumberingTest extends SharedServer {
         """
             .formatted(given);
     assertEquals(201, server.put(INVOICES, rule).status());
-    assertEquals(returned, server.get(INVOICES).json().path("late").asText());
+    assertEquals(returned, server.get(INVOICES).json().path("late").asString());
     assertEquals(200, server.put(INVOICES, rule.replace(given, returned)).status());
   }
 

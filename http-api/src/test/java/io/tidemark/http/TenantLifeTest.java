@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.tidemark.http.RunningServer.Reply;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.util.List;
@@ -14,6 +13,7 @@ import java.util.concurrent.Callable;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
 
 /** A tenant from its creation to its purge. */
 final class TenantLifeTest extends RegisterServer {
@@ -212,7 +212,7 @@ final class TenantLifeTest extends RegisterServer {
     deleteTenant();
     JsonNode page = ok(byRoot("GET", "/v1/usage?limit=1", ""));
     assertEquals("acme deleted", fields(page.at("/tenants/0"), "tenant state"));
-    assertEquals("5", page.at("/tenants/0/days/0/documents").asText());
+    assertEquals("5", page.at("/tenants/0/days/0/documents").asString());
     assertEquals("acme", fields(page, "next_page_token"));
   }
 

@@ -40,14 +40,14 @@ final class TokensTest extends SharedServer {
   void aKeyIsExchangedForATokenWithTheRequestedLifetime() throws Exception {
     Reply created = create("{\"expires_in\":\"2h\"}");
     assertEquals(201, created.status(), created::toString);
-    String token = created.json().path("token").asText();
+    String token = created.json().path("token").asString();
     assertEquals(
         "key:" + ApiKeyText.parse(root).orElseThrow().id(),
         ok(server.get("/v1/caller", "Authorization", "Bearer " + token))
             .path("principal")
-            .asText());
-    assertEquals("2026-12-18T14:00:00Z", created.json().path("expires_at").asText());
-    assertEquals("2026-12-18T12:10:00Z", create("").json().path("expires_at").asText());
+            .asString());
+    assertEquals("2026-12-18T14:00:00Z", created.json().path("expires_at").asString());
+    assertEquals("2026-12-18T12:10:00Z", create("").json().path("expires_at").asString());
   }
 
   @Test
@@ -76,7 +76,7 @@ final class TokensTest extends SharedServer {
   @Test
   void thePublicKeysNeedNoCredential() throws Exception {
     ok(server.put("/v1/access", "{\"mode\":\"enforce\"}", "X-API-Key", root));
-    SignedJWT token = SignedJWT.parse(ok(create("")).path("token").asText());
+    SignedJWT token = SignedJWT.parse(ok(create("")).path("token").asString());
     JWKSet keys = JWKSet.parse(server.get("/.well-known/jwks.json").body());
     assertFalse(keys.getKeyByKeyId(token.getHeader().getKeyID()).isPrivate());
   }
@@ -105,19 +105,19 @@ final class TokensTest extends SharedServer {
                         .toString()
                         .replace("\"kty\"", "\"x5c\":[\"...\"],\"x5t#S256\":\"a\",\"kty\"")));
     assertEquals(200, put.status(), put::toString);
-    assertTrue(put.json().at("/jwks/keys").findValuesAsText("kid").contains("k1"), put::body);
-    assertTrue(put.json().at("/warnings/0").asText().contains("key"), put::body);
+    assertTrue(put.json().at("/jwks/keys").findValuesAsString("kid").contains("k1"), put::body);
+    assertTrue(put.json().at("/warnings/0").asString().contains("key"), put::body);
     Reply got = server.get("/v1/token-issuers/corp", "X-API-Key", root);
-    assertTrue(got.json().at("/warnings/0").asText().contains("key"), got::body);
-    assertEquals("repo:acme/*", got.json().at("/subjects/0").asText());
-    assertEquals("issuer", got.json().at("/grants/0/role").asText());
+    assertTrue(got.json().at("/warnings/0").asString().contains("key"), got::body);
+    assertEquals("repo:acme/*", got.json().at("/subjects/0").asString());
+    assertEquals("issuer", got.json().at("/grants/0/role").asString());
     assertEquals(
         "corp",
         server
             .get("/v1/token-issuers", "X-API-Key", root)
             .json()
             .at("/token_issuers/0/name")
-            .asText());
+            .asString());
     assertEquals(200, server.delete("/v1/token-issuers/corp", "X-API-Key", root).status());
     assertProblem(
         server.get("/v1/token-issuers/corp", "X-API-Key", root), 404, "token_issuer_not_found");
@@ -171,7 +171,7 @@ final class TokensTest extends SharedServer {
     Reply refused = put("{\"algorithms\":[\"none\",\"HS256\"],\"grants\":[{\"role\":\"root\"}]}");
     assertProblem(refused, 422, "request_invalid");
     Set<String> fields = new TreeSet<>();
-    refused.json().path("errors").forEach(error -> fields.add(error.path("field").asText()));
+    refused.json().path("errors").forEach(error -> fields.add(error.path("field").asString()));
     assertEquals(Set.of("issuer", "audience", "algorithms", "jwks_uri", "grants"), fields);
   }
 
@@ -184,7 +184,7 @@ final class TokensTest extends SharedServer {
             "grants":[{"role":"issuer"}],"jwks":{"keys":[{"kty":"EC","x5t#S256":"a","d":"b"}]}}\
             """);
     assertProblem(refused, 422, "request_invalid");
-    assertEquals(List.of("jwks.keys[0].d"), refused.json().findValuesAsText("field"));
+    assertEquals(List.of("jwks.keys[0].d"), refused.json().findValuesAsString("field"));
   }
 
   @Test

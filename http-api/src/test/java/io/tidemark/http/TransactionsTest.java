@@ -40,20 +40,20 @@ final class TransactionsTest extends SharedServer {
             + "\"number_at\":\"reserve\"}],\"ttl\":\"2h\",\"ref\":\"order-8812\"}";
     Reply opened = put("t1", request);
     assertEquals(201, opened.status());
-    assertEquals("open", opened.json().path("state").asText());
-    assertEquals("2026-12-18T14:00:00Z", opened.json().path("expires_at").asText());
-    assertEquals("order-8812", opened.json().path("ref").asText());
+    assertEquals("open", opened.json().path("state").asString());
+    assertEquals("2026-12-18T14:00:00Z", opened.json().path("expires_at").asString());
+    assertEquals("order-8812", opened.json().path("ref").asString());
     assertTrue(opened.json().path("reserved").path(0).path("ids").isNull());
-    assertEquals("reserve", opened.json().path("reserved").path(1).path("number_at").asText());
-    assertEquals("17", opened.json().path("reserved").path(1).path("ids").path(0).asText());
+    assertEquals("reserve", opened.json().path("reserved").path(1).path("number_at").asString());
+    assertEquals("17", opened.json().path("reserved").path(1).path("ids").path(0).asString());
 
     Reply again = put("t1", request);
     assertEquals(200, again.status());
     assertEquals("true", again.header("Idempotent-Replayed"));
 
     Reply committed = server.post("/v1/transactions/t1/commit", "");
-    assertEquals("committed", committed.json().path("state").asText());
-    assertEquals("17", committed.json().path("reserved").path(0).path("ids").path(0).asText());
+    assertEquals("committed", committed.json().path("state").asString());
+    assertEquals("17", committed.json().path("reserved").path(0).path("ids").path(0).asString());
   }
 
   @ParameterizedTest
@@ -65,8 +65,9 @@ final class TransactionsTest extends SharedServer {
     String path = "/v1/transactions/t1/void";
     assertProblem(server.post(path, "", "Tidemark-Void", "unless_shared"), 422, "request_invalid");
     assertEquals(
-        state, ok(server.post(path, "", "Tidemark-Void", "unless-shared")).path("state").asText());
-    assertEquals("voided", ok(server.post(path, "")).path("state").asText());
+        state,
+        ok(server.post(path, "", "Tidemark-Void", "unless-shared")).path("state").asString());
+    assertEquals("voided", ok(server.post(path, "")).path("state").asString());
   }
 
   @Test
@@ -81,7 +82,7 @@ final class TransactionsTest extends SharedServer {
   void theAttemptOfAResponseIsPassedOnByCommitVoidAndCompensation() throws Exception {
     String url = createDestination(createRootKey());
     for (String action : List.of("commit", "void", "compensations")) {
-      long attempt = Long.parseLong(ok(put(action, ONE)).path("attempt").textValue());
+      long attempt = Long.parseLong(ok(put(action, ONE)).path("attempt").stringValue());
       String path = "/v1/transactions/%1$s/%1$s".formatted(action);
       String start = action.equals("compensations") ? "{\"url\":\"" + url + "\"," : "{";
       for (String bad : List.of("\"\"", "\"x\"", "\"0\"", "true")) {
@@ -122,7 +123,7 @@ final class TransactionsTest extends SharedServer {
     put("t1", "{\"reserve\":[{\"namespace\":\"a\",\"date\":\"2026-11-30\",\"series\":\"B\"}]}");
     assertEquals(
         "B/202611/1",
-        ok(server.post("/v1/transactions/t1/commit", "")).at("/reserved/0/ids/0").asText());
+        ok(server.post("/v1/transactions/t1/commit", "")).at("/reserved/0/ids/0").asString());
   }
 
   @Test
@@ -151,7 +152,7 @@ final class TransactionsTest extends SharedServer {
   void anInvalidFieldIsNamed(String body, String field) throws Exception {
     Reply refused = put("t1", body);
     assertProblem(refused, 422, "request_invalid");
-    assertEquals(field, refused.json().path("errors").path(0).path("field").asText());
+    assertEquals(field, refused.json().path("errors").path(0).path("field").asString());
   }
 
   @ParameterizedTest
@@ -160,7 +161,7 @@ final class TransactionsTest extends SharedServer {
     Reply refused = put("t1", "{\"reserve\":[{\"namespace\":\"a\"}],\"ttl\":%s}".formatted(time));
     assertEquals(
         "must be a positive whole number and a unit (s, m, h or d), such as \"15m\"",
-        refused.json().path("errors").path(0).path("detail").asText());
+        refused.json().path("errors").path(0).path("detail").asString());
   }
 
   @Test
@@ -178,9 +179,9 @@ final class TransactionsTest extends SharedServer {
     ok(server.post("/generate?namespace=invoices&ref=a", ""));
     ok(server.post("/v1/transactions/t1/void", "{\"reason\":\"=1+1, \\\"x\\\"\"}"));
     Reply json = server.get("/v1/namespaces/invoices/gaps");
-    assertEquals("1", json.json().path("issued").asText());
+    assertEquals("1", json.json().path("issued").asString());
     assertTrue(json.json().path("complete").asBoolean());
-    assertEquals("=1+1, \"x\"", json.json().path("gaps").path(0).path("reason").asText());
+    assertEquals("=1+1, \"x\"", json.json().path("gaps").path(0).path("reason").asString());
     Reply csv = server.get("/v1/namespaces/invoices/gaps", "Accept", "text/csv");
     assertEquals(
         "first,last,count,cause,reason,time,by,transaction\r\n"
@@ -195,8 +196,8 @@ final class TransactionsTest extends SharedServer {
         "{\"kind\":\"sequence\",\"mode\":\"gapless\",\"template\":\"{date:yyyyMM}/{seq}\",\"reset\":\"monthly\",\"late\":\"30d\"}");
     ok(server.post("/generate?namespace=a&ref=a&date=2026-11-30", ""));
     String path = "/v1/namespaces/a/gaps?period=";
-    assertEquals("1", ok(server.get(path + "2026-11")).path("issued").asText());
-    assertEquals("0", ok(server.get(path + "2026-12")).path("issued").asText());
+    assertEquals("1", ok(server.get(path + "2026-11")).path("issued").asString());
+    assertEquals("0", ok(server.get(path + "2026-12")).path("issued").asString());
   }
 
   @Test

@@ -6,7 +6,6 @@ import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.tidemark.http.api.file.FileImportReport;
 import io.tidemark.http.api.file.RowProblem;
 import io.tidemark.http.json.ApiJson;
@@ -23,6 +22,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
 
 /** Importing and reconciling files. */
 final class UploadsTest extends SharedServer {
@@ -46,7 +46,7 @@ final class UploadsTest extends SharedServer {
   }
 
   private static List<String> listed(String field) throws Exception {
-    return ok(server.get(DOCUMENTS)).findValuesAsText(field);
+    return ok(server.get(DOCUMENTS)).findValuesAsString(field);
   }
 
   private static String descending(int count) {
@@ -179,7 +179,7 @@ final class UploadsTest extends SharedServer {
     JsonNode report = ok(server.post(DOCUMENTS + "/reconcile", descending(1_100)));
 
     assertEquals(1, report.path("matching").asInt());
-    assertEquals("other", report.at("/differing/0/differences/0/here").asText());
+    assertEquals("other", report.at("/differing/0/differences/0/here").asString());
     assertEquals(1_098, report.path("only_in_file_count").asInt());
     assertEquals(1_000, report.path("only_in_file").size());
     assertTrue(report.path("truncated").asBoolean());

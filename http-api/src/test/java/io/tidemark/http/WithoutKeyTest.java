@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.tidemark.core.value.TenantId;
 import io.tidemark.http.RunningServer.Reply;
 import io.tidemark.node.InMemoryNode;
@@ -20,6 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
 
 /** What a caller without a key gets while access is not enforced, on every route of the router. */
 final class WithoutKeyTest extends SharedServer {
@@ -99,7 +99,7 @@ final class WithoutKeyTest extends SharedServer {
     assertShows("/v1/cluster/findings", "Another tenant has nearly");
     assertEquals(
         List.of("issue", "read", "manage", "audit", "keys", "monitor", "operate"),
-        ok(server.get("/v1/caller")).findValuesAsText("permission"));
+        ok(server.get("/v1/caller")).findValuesAsString("permission"));
   }
 
   @ParameterizedTest
@@ -135,14 +135,14 @@ final class WithoutKeyTest extends SharedServer {
     hidden.addAll(
         List.of(
             root,
-            key.required("id").asText(),
+            key.required("id").asString(),
             asRoot("PUT", "/v1/destinations/hidden-hook" + IN_TENANT, hook)
                 .required("secret")
-                .asText(),
-            asRoot("PUT", "/v1/destinations/own", hook).required("secret").asText()));
+                .asString(),
+            asRoot("PUT", "/v1/destinations/own", hook).required("secret").asString()));
     asRoot("GET", "/v1/namespaces/hidden-bills/refs/hidden-order" + IN_TENANT, "");
     // A refusal is recorded, too.
-    server.get("/v1/tenants", "X-API-Key", key.required("key").asText());
+    server.get("/v1/tenants", "X-API-Key", key.required("key").asString());
 
     TenantId tenant = new TenantId(TENANT);
     server.node.stateReport =
@@ -166,7 +166,7 @@ final class WithoutKeyTest extends SharedServer {
   private String createKey(String role) throws Exception {
     return asRoot("POST", "/v1/keys", "{'grants':[{'role':'%s'}]}".formatted(role))
         .required("key")
-        .asText();
+        .asString();
   }
 
   private JsonNode asRoot(String method, String target, String body) throws Exception {
@@ -194,9 +194,9 @@ final class WithoutKeyTest extends SharedServer {
       for (String name : names.stream().filter(each -> each.matches("[a-z0-9-]+")).toList()) {
         targets.add(path(route, name));
         for (JsonNode parameter : operation.path("parameters")) {
-          if (parameter.path("in").asText().equals("query")) {
+          if (parameter.path("in").asString().equals("query")) {
             targets.add(
-                "%s?%s=%s".formatted(path(route, "x1"), parameter.path("name").asText(), name));
+                "%s?%s=%s".formatted(path(route, "x1"), parameter.path("name").asString(), name));
           }
         }
       }

@@ -3,8 +3,6 @@ package io.tidemark.integration;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.tidemark.access.ApiKeyText;
 import java.io.IOException;
 import java.net.URI;
@@ -22,6 +20,8 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /** Access control on real nodes. */
 @ExtendWith(ClusterLogs.class)
@@ -75,15 +75,15 @@ final class AccessIT {
     for (RealNode node : cluster.nodes()) {
       assertEquals(401, issue(node, ""), node::name);
     }
-    String kept = make(cluster.node(0), root).path("key").asText();
+    String kept = make(cluster.node(0), root).path("key").asString();
     for (RealNode node : cluster.nodes()) {
       JsonNode made = make(node, root);
-      String key = made.path("key").asText();
+      String key = made.path("key").asString();
       for (RealNode other : cluster.nodes()) {
         assertEquals(200, issue(other, key), other::name);
       }
       HttpResponse<String> revoked =
-          send(node, "DELETE", "/v1/keys/" + made.path("id").asText(), root, "");
+          send(node, "DELETE", "/v1/keys/" + made.path("id").asString(), root, "");
       assertEquals(200, revoked.statusCode(), revoked::body);
       for (RealNode other : cluster.nodes()) {
         assertEquals(401, issue(other, key), other::name);
@@ -91,7 +91,7 @@ final class AccessIT {
     }
 
     JsonNode ended = make(cluster.node(1), root);
-    send(cluster.node(2), "DELETE", "/v1/keys/" + ended.path("id").asText(), root, "");
+    send(cluster.node(2), "DELETE", "/v1/keys/" + ended.path("id").asString(), root, "");
     // Makes the nodes recover from a snapshot, not only from the log.
     for (RealNode node : cluster.nodes()) {
       HttpResponse<String> taken =
@@ -102,7 +102,7 @@ final class AccessIT {
     cluster.startAll();
     cluster.awaitAllReady();
     for (RealNode node : cluster.nodes()) {
-      assertEquals(401, issue(node, ended.path("key").asText()), node::name);
+      assertEquals(401, issue(node, ended.path("key").asString()), node::name);
       assertEquals(200, issue(node, kept), node::name);
     }
     for (String command :
@@ -124,7 +124,7 @@ final class AccessIT {
   private String createKey(String root, String tenant, String role) throws Exception {
     HttpResponse<String> made = requestKey(root, tenant, role);
     assertEquals(201, made.statusCode(), made::body);
-    return new JsonMapper().readTree(made.body()).path("key").asText();
+    return new JsonMapper().readTree(made.body()).path("key").asString();
   }
 
   private HttpResponse<String> requestKey(String root, String tenant, String role)

@@ -1,10 +1,10 @@
 package io.tidemark.integration;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import java.util.Locale;
 import java.util.Map;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /**
  * What came back over HTTP.
@@ -30,13 +30,13 @@ record Answer(int status, Map<String, String> headers, String body) {
   JsonNode json() {
     try {
       return JSON.readTree(body);
-    } catch (JsonProcessingException e) {
+    } catch (JacksonException e) {
       throw new AssertionError("not JSON: " + this, e);
     }
   }
 
   /** The {@code code} of a problem. */
   String code() {
-    return json().path("code").asText();
+    return json().path("code").asString();
   }
 }

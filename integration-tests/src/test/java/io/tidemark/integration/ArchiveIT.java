@@ -3,7 +3,6 @@ package io.tidemark.integration;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -12,6 +11,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
 
 /** An operator's path from enabling the archive in a directory to an exact restore. */
 @Tag("release")
@@ -62,24 +62,24 @@ final class ArchiveIT {
       assertEquals("1", invoice(node, "in-the-base"));
       assertEquals(payment, payment(node));
       JsonNode committed = ok(node.call("POST", TRANSACTION + "/commit", Map.of(), "{}"));
-      assertEquals("4", committed.at("/reserved/0/ids/0").asText());
+      assertEquals("4", committed.at("/reserved/0/ids/0").asString());
       assertEquals("[]", ok(node.get("/v1/namespaces/invoices/gaps")).path("gaps").toString());
       cluster.run("archive", "verify", url);
       cluster.run("archive", "disable");
-      assertEquals("off", ok(node.get("/v1/cluster/archive")).path("mode").asText());
+      assertEquals("off", ok(node.get("/v1/cluster/archive")).path("mode").asString());
     }
   }
 
   private static String invoice(RealNode node, String ref) {
     String body = "{\"namespace\":\"invoices\",\"ref\":\"%s\"}".formatted(ref);
-    return ok(node.generate(body)).required("id").asText();
+    return ok(node.generate(body)).required("id").asString();
   }
 
   private static String payment(RealNode node) {
     Map<String, String> key = Map.of("Idempotency-Key", "payment-1");
     return ok(node.call("POST", "/generate", key, "{\"format\":\"uuid7\"}"))
         .required("id")
-        .asText();
+        .asString();
   }
 
   private static JsonNode ok(Answer answer) {

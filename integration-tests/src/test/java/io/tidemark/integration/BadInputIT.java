@@ -4,12 +4,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.JsonNode;
 
 /** A real node rejects invalid requests with the right problem code. */
 @UsesSharedCluster
@@ -75,7 +75,7 @@ final class BadInputIT {
     Answer wrong = CLUSTER.node(0).call("POST", "/generate", headers, "{\"count\":0}");
 
     assertEquals("it-4711", well.header("X-Request-Id"));
-    assertEquals("it-4711", wrong.json().path("request_id").asText());
+    assertEquals("it-4711", wrong.json().path("request_id").asString());
     assertFalse(CLUSTER.node(0).generate("{}").header("X-Request-Id").isEmpty());
   }
 
@@ -83,11 +83,11 @@ final class BadInputIT {
     assertEquals(status, answer.status(), answer::toString);
     assertTrue(answer.header("Content-Type").startsWith("application/problem+json"));
     JsonNode problem = answer.json();
-    assertEquals(code, problem.path("code").asText(), answer::body);
+    assertEquals(code, problem.path("code").asString(), answer::body);
     assertEquals(status, problem.path("status").asInt());
-    assertEquals("refused", problem.path("outcome").asText(), answer::body);
+    assertEquals("refused", problem.path("outcome").asString(), answer::body);
     for (String field : new String[] {"type", "title", "detail", "request_id"}) {
-      assertFalse(problem.path(field).asText().isEmpty(), field);
+      assertFalse(problem.path(field).asString().isEmpty(), field);
     }
     assertTrue(problem.path("retryable").isBoolean());
   }

@@ -82,7 +82,7 @@ final class BalancedLoad implements AutoCloseable {
       try {
         Answer answer = node.tryCall("POST", "/generate", headers, kind.one());
         if (answer.ok()) {
-          return answer.json().path("id").asText();
+          return answer.json().path("id").asString();
         }
         reasons.add("%s: %s".formatted(node, answer));
         if (answer.status() != 503) {

@@ -102,7 +102,7 @@ final class ClockIT {
     Awaitility.await("the hold on " + node)
         .atMost(RealCluster.PATIENCE)
         .ignoreExceptions()
-        .until(() -> node.cluster().path("held_time").isTextual() == held);
+        .until(() -> node.cluster().path("held_time").isString() == held);
   }
 
   private void assertStampsTheTrueTime(RealNode node) {
@@ -131,7 +131,7 @@ final class ClockIT {
 
   private void assertReplicatedTimeIsTrue() {
     for (RealNode node : cluster.nodes()) {
-      Instant replicated = Instant.parse(node.cluster().path("replicated_time").asText());
+      Instant replicated = Instant.parse(node.cluster().path("replicated_time").asString());
       Duration off = Duration.between(Instant.now(), replicated).abs();
       assertTrue(off.compareTo(TIME_OFF_MAX) < 0, () -> node + " is " + off + " off");
     }
@@ -144,8 +144,8 @@ final class ClockIT {
         .until(
             () -> {
               for (var member : node.cluster().path("members")) {
-                if (member.path("name").asText().equals(node.name())) {
-                  Instant clock = Instant.parse(member.path("clock").asText());
+                if (member.path("name").asString().equals(node.name())) {
+                  Instant clock = Instant.parse(member.path("clock").asString());
                   return Duration.between(clock, Instant.now()).abs().compareTo(TIME_OFF_MAX) > 0;
                 }
               }

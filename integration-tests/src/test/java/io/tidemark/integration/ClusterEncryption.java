@@ -3,7 +3,6 @@ package io.tidemark.integration;
 import static io.tidemark.integration.DocumentHistory.ok;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.tidemark.crypto.MasterKey;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -12,6 +11,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.Arrays;
 import org.awaitility.Awaitility;
+import tools.jackson.databind.JsonNode;
 
 /** Operates the encryption of a {@link RealCluster}, whose nodes share one key file. */
 final class ClusterEncryption {

@@ -238,7 +238,7 @@ final class DiskFaultIT {
       Answer issued =
           node.generate("{\"namespace\":\"invoices\",\"ref\":\"order-%d\"}".formatted(i));
       assertTrue(issued.ok(), issued::toString);
-      numbers.add(issued.json().required("id").asText());
+      numbers.add(issued.json().required("id").asString());
     }
     return numbers;
   }

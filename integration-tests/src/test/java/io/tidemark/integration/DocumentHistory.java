@@ -3,13 +3,13 @@ package io.tidemark.integration;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
+import tools.jackson.databind.JsonNode;
 
 /** Creates documents, transactions and idempotency records, and checks later that they survive. */
 final class DocumentHistory {
@@ -43,7 +43,7 @@ final class DocumentHistory {
     try {
       Answer response = node.tryCall("POST", "/generate", Map.of(), body);
       if (response.ok()) {
-        numbersByRef.put(ref, response.json().path("id").asText());
+        numbersByRef.put(ref, response.json().path("id").asString());
       }
       return response.ok();
     } catch (IOException e) {
@@ -69,7 +69,7 @@ final class DocumentHistory {
         (ref, number) ->
             assertEquals(
                 number,
-                ok(node.get("/v1/namespaces/invoices/refs/" + ref)).path("id").asText(),
+                ok(node.get("/v1/namespaces/invoices/refs/" + ref)).path("id").asString(),
                 ref));
   }
 
@@ -82,7 +82,7 @@ final class DocumentHistory {
     Map<String, String> headers = Map.of("Idempotency-Key", key);
     return ok(node.call("POST", "/generate", headers, "{\"namespace\":\"invoices\"}"))
         .path("id")
-        .asText();
+        .asString();
   }
 
   static JsonNode ok(Answer response) {

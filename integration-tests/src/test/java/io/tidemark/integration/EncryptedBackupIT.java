@@ -82,7 +82,7 @@ final class EncryptedBackupIT {
   private static String invoice(RealNode node) {
     Answer issued = node.generate("{\"namespace\":\"invoices\",\"ref\":\"%s\"}".formatted(MARKER));
     assertTrue(issued.ok(), issued::toString);
-    return issued.json().findValue("id").asText();
+    return issued.json().findValue("id").asString();
   }
 
   private static void restore(RealCluster cluster, Path file, Path target, List<String> key)

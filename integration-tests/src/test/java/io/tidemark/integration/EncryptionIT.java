@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.tidemark.crypto.MasterKey;
 import java.io.IOException;
 import java.io.InputStream;
@@ -19,6 +18,7 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import tools.jackson.databind.JsonNode;
 
 /** Searches all files and logs of encrypted nodes for users' text, its hashes and secrets. */
 @ExtendWith(ClusterLogs.class)
@@ -109,7 +109,7 @@ final class EncryptionIT {
     assertNotEquals(before.path("data_key_id"), encryption.awaitComplete().path("data_key_id"));
     encryption.useKeys(secondKey, firstKey);
     cluster.run("encryption", "rotate", "master", "--wait");
-    assertEquals(secondKey.id(), encryption.awaitComplete().path("master_key_id").asText());
+    assertEquals(secondKey.id(), encryption.awaitComplete().path("master_key_id").asString());
     assertNoSecretInEvents(cluster.node(0));
   }
 

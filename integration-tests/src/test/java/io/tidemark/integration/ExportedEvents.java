@@ -3,8 +3,6 @@ package io.tidemark.integration;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -13,6 +11,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
+import tools.jackson.databind.json.JsonMapper;
 
 /**
  * All events of a cluster.
@@ -43,12 +42,11 @@ record ExportedEvents(List<String> lines) {
   }
 
   /** The same, and those with one key must be in the order in which things happened. */
-  void assertOnceAndInOrderIn(List<ConsumerRecord<String, String>> records)
-      throws JsonProcessingException {
+  void assertOnceAndInOrderIn(List<ConsumerRecord<String, String>> records) {
     assertOnceIn(records.stream().map(ConsumerRecord::value).toList());
     Map<String, Long> numbers = new HashMap<>();
     for (ConsumerRecord<String, String> each : records) {
-      String id = MAPPER.readTree(each.value()).path("id").asText();
+      String id = MAPPER.readTree(each.value()).path("id").asString();
       long number = Long.parseLong(id.substring(id.lastIndexOf('-') + 1));
       Long before = numbers.put(each.key(), number);
       assertTrue(before == null || before < number, each::toString);

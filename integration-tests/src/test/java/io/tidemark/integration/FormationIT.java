@@ -152,7 +152,7 @@ final class FormationIT {
       Answer answer = node.generate("{}");
       assertEquals(503, answer.status(), answer::toString);
       assertEquals("not_ready", answer.code());
-      assertTrue(answer.json().path("detail").asText().contains(missing), answer::body);
+      assertTrue(answer.json().path("detail").asString().contains(missing), answer::body);
       assertFalse(node.get("/health/readiness").ok());
       assertEquals(503, node.get("/health/issuing").status());
       assertTrue(node.get("/health/liveness").ok(), "it waits; a restart would not help");
@@ -161,7 +161,7 @@ final class FormationIT {
 
   private static Set<String> clusterIds(List<RealNode> nodes) {
     return nodes.stream()
-        .map(node -> node.cluster().path("cluster_id").asText(""))
+        .map(node -> node.cluster().path("cluster_id").asString(""))
         .collect(Collectors.toSet());
   }
 

@@ -23,7 +23,7 @@ final class GrownClusterIT {
     cluster.start(founder);
     cluster.startJoining(added);
     founder.awaitReady(RealCluster.PATIENCE);
-    String clusterId = founder.cluster().path("cluster_id").asText();
+    String clusterId = founder.cluster().path("cluster_id").asString();
 
     String output = cluster.run("member", "add", added.name(), "127.0.0.1:" + added.raftPort());
     assertTrue(output.contains("warning: the setting 'peers' of n1 names only itself"), output);

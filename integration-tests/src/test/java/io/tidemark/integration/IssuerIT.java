@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.tidemark.client.TidemarkClient;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -23,6 +22,7 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import tools.jackson.databind.JsonNode;
 
 /** Issuers beside three voters, with access enforced and peer TLS. */
 @ExtendWith(ClusterLogs.class)
@@ -57,9 +57,9 @@ final class IssuerIT {
                             .formatted(version.incrementAndGet()))
                     .json());
     assertTrue(change.path("in_force_on").toString().contains(first.name()), change::toString);
-    assertEquals(List.of(second.name()), change.path("still_holding").findValuesAsText("node"));
+    assertEquals(List.of(second.name()), change.path("still_holding").findValuesAsString("node"));
 
-    String usedName = first.cluster().path("self").asText();
+    String usedName = first.cluster().path("self").asString();
     RealNode used =
         cluster.nodes().stream()
             .filter(voter -> voter.name().equals(usedName))
@@ -121,10 +121,10 @@ final class IssuerIT {
   private void checkStatusRoutes() {
     assertTrue(first.get("/v1/caller").json().path("root").asBoolean());
     assertTrue(
-        first.get("/v1/cluster/findings").json().findValuesAsText("check").contains("limits"));
+        first.get("/v1/cluster/findings").json().findValuesAsString("check").contains("limits"));
     assertEquals(
         List.of("it-monotonic"),
-        first.get("/v1/namespaces?search=MONO").json().findValuesAsText("name"));
+        first.get("/v1/namespaces?search=MONO").json().findValuesAsString("name"));
     first.await(
         RealCluster.PATIENCE,
         "the traffic of every node",
@@ -145,15 +145,15 @@ final class IssuerIT {
             .ok());
     JsonNode found =
         second.call("GET", "/v1/search?q=%22lost+one%22", RealNode.showing(root), null).json();
-    assertEquals("it-monotonic", found.at("/matches/0/namespace").asText(), found::toString);
-    assertTrue(found.at("/matches/0/by").asText().startsWith("key:"), found::toString);
+    assertEquals("it-monotonic", found.at("/matches/0/namespace").asString(), found::toString);
+    assertTrue(found.at("/matches/0/by").asString().startsWith("key:"), found::toString);
     Answer events =
         second.call(
             "GET",
             "/v1/events?order=newest&action=namespace&limit=1",
             RealNode.showing(root),
             null);
-    assertEquals("namespace.created", events.json().path("action").asText());
+    assertEquals("namespace.created", events.json().path("action").asString());
     assertEquals("true", events.header("Tidemark-More"));
   }
 
@@ -177,7 +177,7 @@ final class IssuerIT {
                 Map.of("X-API-Key", root, "Tidemark-Client", "10.0.0.1 00"),
                 null)
             .status());
-    assertEquals(first.name(), first.get("/health").json().path("node").asText());
+    assertEquals(first.name(), first.get("/health").json().path("node").asString());
     Answer console = first.call("GET", "/console/namespaces/a%2Fb", Map.of(), null);
     assertEquals(200, console.status());
     assertNotEquals("1.1 " + first.name(), console.header("Via"));
@@ -200,7 +200,7 @@ final class IssuerIT {
                 root,
                 "{\"grants\":[{\"role\":\"issuer\"}],\"networks\":[\"127.0.0.7\"]}")
             .json();
-    String key = made.path("key").asText();
+    String key = made.path("key").asString();
     List<String> localAndForwarded =
         List.of("{}", "{\"namespace\":\"it-monotonic\",\"ref\":\"a\"}");
     for (String body : localAndForwarded) {
@@ -211,7 +211,8 @@ final class IssuerIT {
       assertNotEquals(200, statusFrom("127.0.0.1", key, body));
     }
     Answer revoked =
-        first.call("DELETE", "/v1/keys/" + made.path("id").asText(), RealNode.showing(root), null);
+        first.call(
+            "DELETE", "/v1/keys/" + made.path("id").asString(), RealNode.showing(root), null);
     assertEquals(200, revoked.status(), revoked::toString);
     if (revoked.json().path("still_holding").isEmpty()) {
       for (String body : localAndForwarded) {
@@ -249,7 +250,7 @@ final class IssuerIT {
   private List<String> issuers() {
     RealNode voter = cluster.nodes().stream().filter(RealNode::isAlive).findFirst().orElseThrow();
     voter.put("/v1/namespaces/barrier", "{\"kind\":\"sequence\"}"); // The voter catches up.
-    return voter.cluster().path("issuers").findValuesAsText("name");
+    return voter.cluster().path("issuers").findValuesAsString("name");
   }
 
   private static String url(RealNode node) {

@@ -100,7 +100,7 @@ final class IssuerRedisIT {
                   "{\"namespace\":\"order.id\"}")
               .json()
               .path("id")
-              .asText());
+              .asString());
       assertEquals("12", redis.get("order:id"));
       assertEquals("string", redis.type("order:id"));
 

@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.tidemark.core.value.FeatureLevel;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -17,6 +16,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.extension.ExtendWith;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Upgrades three voters and then their issuer, automatically and under load. The archive is in
@@ -65,7 +65,7 @@ final class IssuerUpgradeIT {
     }
 
     cluster.everyone().forEach(history::verify);
-    assertEquals("sync", ok(n1.get("/v1/cluster/archive")).path("mode").asText());
+    assertEquals("sync", ok(n1.get("/v1/cluster/archive")).path("mode").asString());
     cluster.run("archive", "verify", archiveUrl, "--max-age", "1m");
   }
 

@@ -3,7 +3,6 @@ package io.tidemark.integration;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -12,6 +11,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import tools.jackson.databind.JsonNode;
 
 /** Every node issues valid, unique IDs for every form of request. */
 @UsesSharedCluster
@@ -50,9 +50,9 @@ final class IssuingIT {
             assertEquals(200, answer.status(), answer::toString);
             assertTrue(answer.header("Content-Type").startsWith("application/json"));
             List<String> names = new ArrayList<>();
-            answer.json().fieldNames().forEachRemaining(names::add);
+            names.addAll(answer.json().propertyNames());
             assertEquals(List.of("id"), names);
-            assertTrue(answer.json().path("id").asText().matches(UUID7), answer::body);
+            assertTrue(answer.json().path("id").asString().matches(UUID7), answer::body);
           }
         }
       }
@@ -65,7 +65,7 @@ final class IssuingIT {
       for (int count : new int[] {1, 2, 10_000}) {
         JsonNode ids = node.generate("{\"count\":%d}".formatted(count)).json().path("ids");
         assertEquals(count, ids.size());
-        ids.forEach(id -> assertTrue(id.isTextual()));
+        ids.forEach(id -> assertTrue(id.isString()));
       }
     }
   }

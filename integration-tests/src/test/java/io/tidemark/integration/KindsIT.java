@@ -3,7 +3,6 @@ package io.tidemark.integration;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -17,6 +16,7 @@ import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
+import tools.jackson.databind.JsonNode;
 
 /**
  * The kinds and forms that a rule can choose, issued by three real nodes, one of which is killed.
@@ -72,7 +72,7 @@ final class KindsIT {
             .json()
             .path("ids");
     List<String> batch = new ArrayList<>();
-    ids.forEach(id -> batch.add(id.asText()));
+    ids.forEach(id -> batch.add(id.asString()));
     assertEquals(BATCH, batch.size(), () -> node + " for " + namespace + ": " + ids);
     return batch;
   }
@@ -125,7 +125,7 @@ final class KindsIT {
               CLUSTER.node(1).get("/v1/ids/%s?namespace=%s".formatted(id, names.getLast())).json();
           assertTrue(rule.contains("\"kind\":" + read.path("kind")), () -> rule + ": " + read);
           if (read.has("incarnation")) {
-            assertEquals(maker.name(), read.path("node").asText(), read::toString);
+            assertEquals(maker.name(), read.path("node").asString(), read::toString);
           }
         });
   }

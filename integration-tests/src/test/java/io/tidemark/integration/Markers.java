@@ -4,7 +4,6 @@ import static io.tidemark.integration.DocumentHistory.ok;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.nimbusds.jose.JOSEException;
 import com.nimbusds.jose.JWSAlgorithm;
 import com.nimbusds.jose.JWSHeader;
@@ -38,6 +37,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Writes a distinct marker into every field that takes users' text, and learns the cluster's
@@ -149,7 +149,7 @@ final class Markers implements AutoCloseable {
     put(destination, "{\"url\":\"%s\",\"secret\":\"%s\"}".formatted(url, secret));
     learnWebhookSecret("DestinationRequest.secret", secret);
     learnWebhookSecret(
-        "rotated webhook secret", post(destination + "/rotate", null).path("secret").asText());
+        "rotated webhook secret", post(destination + "/rotate", null).path("secret").asString());
 
     String voided = "/v1/transactions/<transactions/{id}>";
     put(
@@ -192,7 +192,7 @@ final class Markers implements AutoCloseable {
             {"description":"<KeyRequest.description>",
              "grants":[{"role":"issuer","namespaces":["<Grant.namespaces>*"]}]}\
             """);
-    learnApiKey("API key", key.path("key").asText());
+    learnApiKey("API key", key.path("key").asString());
     String claim = "\"<name of a claim>\":\"<TokenIssuerRequest.claims>\"";
     put(
         "/v1/token-issuers/<token-issuers/{issuer}>",
@@ -237,7 +237,7 @@ final class Markers implements AutoCloseable {
         "{\"namespace\":\"branches\",\"ref\":\"a\",\"series\":\"<GenerateRequest.series>\"}");
     everything.addHash("hash of a series", fill("<GenerateRequest.series>"));
     JsonNode typed = post("/generate", "{\"namespace\":\"typed\",\"ref\":\"a\"}");
-    everything.addHash("hash of a document's ID", typed.required("id").asText());
+    everything.addHash("hash of a document's ID", typed.required("id").asString());
     remember(BRANCHES + "/refs/a");
     post(BRANCHES + "/raise", "{\"to\":\"100\",\"series\":\"<RaiseRequest.series>\"}");
     post(

@@ -3,7 +3,6 @@ package io.tidemark.integration;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.tidemark.core.fault.Fault;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -15,6 +14,7 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import tools.jackson.databind.JsonNode;
 
 /** Members come and go under load, by the command of the operator's guide. */
 @ExtendWith(ClusterLogs.class)
@@ -161,8 +161,8 @@ final class MembershipIT {
   private static List<String> voters(RealNode node) {
     List<String> voters = new ArrayList<>();
     for (JsonNode member : node.cluster().path("members")) {
-      if (member.path("role").asText().equals("voter")) {
-        voters.add(member.path("name").asText());
+      if (member.path("role").asString().equals("voter")) {
+        voters.add(member.path("name").asString());
       }
     }
     return voters;

@@ -57,7 +57,7 @@ final class MinorityIT {
         .until(() -> alone.get("/health/readiness").status() == 503);
     Answer plain = alone.generate("{}");
     assertEquals(200, plain.status(), plain::toString);
-    Answer decoded = alone.get("/v1/ids/" + plain.json().path("id").asText());
+    Answer decoded = alone.get("/v1/ids/" + plain.json().path("id").asString());
     assertTrue(
         decoded.ok() && decoded.body().contains('"' + alone.name() + '"'), decoded::toString);
     assertEquals(200, alone.get("/health/liveness").status());
@@ -78,7 +78,7 @@ final class MinorityIT {
       assertRefused(answer);
       return false;
     }
-    String id = answer.json().path("id").asText();
+    String id = answer.json().path("id").asString();
     assertTrue(ids.add(0, Long.parseLong(id)), () -> id + " was issued before");
     return true;
   }
@@ -87,7 +87,7 @@ final class MinorityIT {
     assertEquals(503, answer.status(), answer::toString);
     assertTrue(answer.header("Content-Type").startsWith("application/problem+json"));
     assertTrue(Set.of("no_quorum", "range_exhausted").contains(answer.code()), answer::body);
-    assertEquals("refused", answer.json().path("outcome").asText(), answer::body);
+    assertEquals("refused", answer.json().path("outcome").asString(), answer::body);
     assertTrue(answer.json().path("retryable").asBoolean(), answer::body);
     assertTrue(answer.header("Retry-After").matches("\\d+"), answer::toString);
   }

@@ -3,13 +3,13 @@ package io.tidemark.integration;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
 
 /** A namespace change through one node takes effect on all nodes. */
 @UsesSharedCluster
@@ -73,7 +73,7 @@ final class NamespaceIT {
     Answer frozen = CLUSTER.node(1).put(path(name), "{\"kind\":\"sequence\",\"start\":\"20\"}");
     assertEquals(409, frozen.status(), frozen::toString);
     assertEquals("rule_frozen", frozen.code());
-    assertTrue(frozen.json().path("detail").asText().contains("start"), frozen::body);
+    assertTrue(frozen.json().path("detail").asString().contains("start"), frozen::body);
 
     Answer exists =
         CLUSTER
@@ -126,12 +126,12 @@ final class NamespaceIT {
   private static String issue(RealNode node, String name) {
     Answer answer = node.generate("{\"namespace\":\"%s\"}".formatted(name));
     assertEquals(200, answer.status(), () -> node + ": " + answer);
-    return answer.json().path("id").asText();
+    return answer.json().path("id").asString();
   }
 
   private static Set<String> names(JsonNode array) {
     Set<String> names = new TreeSet<>();
-    array.forEach(name -> names.add(name.asText()));
+    array.forEach(name -> names.add(name.asString()));
     return names;
   }
 }

@@ -4,8 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -24,6 +22,8 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /** Runs the operator's commands against real nodes. */
 @ExtendWith(ClusterLogs.class)
@@ -62,7 +62,7 @@ final class OperationsToolsIT {
 
   private static JsonNode member(RealNode asked, RealNode about) {
     for (JsonNode member : asked.cluster().path("members")) {
-      if (member.path("name").asText().equals(about.name())) {
+      if (member.path("name").asString().equals(about.name())) {
         return member;
       }
     }
@@ -136,7 +136,7 @@ final class OperationsToolsIT {
     assertTrue(drained.get("/v1/namespaces").ok(), "all but issuing goes on");
     JsonNode member = member(other, drained);
     assertTrue(member.path("draining").asBoolean(), member.toString());
-    assertEquals("voter", member.path("role").asText());
+    assertEquals("voter", member.path("role").asString());
     assertFalse(cluster.awaitLeader().name().equals(drained.name()));
     Ended status = run(List.of(other), "cluster", "status");
     requireExit(0, status);

@@ -123,7 +123,7 @@ final class PeriodIT {
       return;
     }
     for (var id : answer.json().path("ids")) {
-      String text = id.asText();
+      String text = id.asString();
       assertTrue(
           seen.computeIfAbsent(namespace, n -> ConcurrentHashMap.newKeySet()).add(text),
           () -> "%s issued %s of %s again".formatted(node, text, namespace));

@@ -2,7 +2,6 @@ package io.tidemark.integration;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.tidemark.tools.FreePorts;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -18,6 +17,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Collectors;
 import org.awaitility.Awaitility;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Nodes as separate processes of the packaged distribution, on ports and in directories of their
@@ -152,7 +152,7 @@ final class RealCluster implements AutoCloseable {
             return !members.isEmpty()
                 && members
                     .valueStream()
-                    .allMatch(member -> member.path("state").asText().equals("up"));
+                    .allMatch(member -> member.path("state").asString().equals("up"));
           });
     }
   }
@@ -184,7 +184,7 @@ final class RealCluster implements AutoCloseable {
               Set<String> names =
                   nodes.stream()
                       .filter(RealNode::isAlive)
-                      .map(node -> node.cluster().path("leader").asText(""))
+                      .map(node -> node.cluster().path("leader").asString(""))
                       .collect(Collectors.toSet());
               nodes.stream()
                   .filter(node -> names.equals(Set.of(node.name())) && node.isAlive())

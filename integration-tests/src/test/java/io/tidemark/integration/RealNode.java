@@ -1,6 +1,5 @@
 package io.tidemark.integration;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -16,6 +15,7 @@ import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionTimeoutException;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
 
 /** One node: its process, when it runs, and its files. */
 final class RealNode {
@@ -261,7 +261,7 @@ final class RealNode {
     if (!answer.ok()) {
       throw new AssertionError("%s did not issue: %s".formatted(name, answer));
     }
-    return answer.json().path("id").asText();
+    return answer.json().path("id").asString();
   }
 
   JsonNode cluster() {

@@ -5,8 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -30,6 +28,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.extension.ExtendWith;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /**
  * A cluster is backed up, keeps issuing, and is restored from the backup: whatever it issued after
@@ -133,7 +133,7 @@ final class RestoreIT {
       Answer answer = node.generate(body.formatted(now));
       assertTrue(answer.ok(), () -> node + " for " + line + ": " + answer);
       for (JsonNode id : answer.json().path("ids")) {
-        String text = id.asText();
+        String text = id.asString();
         byte[] bytes = text.getBytes(StandardCharsets.US_ASCII);
         assertTrue(
             issued.add(hash(bytes, 0x9E37_79B9_7F4A_7C15L), hash(bytes, 0xC2B2_AE3D_27D4_EB4FL)),
@@ -233,7 +233,7 @@ final class RestoreIT {
                 Map.of(),
                 "");
     assertTrue(taken.ok(), taken::toString);
-    lastIndex = taken.json().findValue("index").asText();
+    lastIndex = taken.json().findValue("index").asString();
     OLD.killAll();
   }
 
@@ -241,7 +241,7 @@ final class RestoreIT {
     Answer issued =
         cluster.node(0).generate("{\"namespace\":\"invoices\",\"ref\":\"%s\"}".formatted(ref));
     assertTrue(issued.ok(), issued::toString);
-    return issued.json().findValue("id").asText();
+    return issued.json().findValue("id").asString();
   }
 
   @Test
@@ -313,7 +313,7 @@ final class RestoreIT {
     assertEquals(0, one.exitCode(), one::output);
     first = one.json();
     for (RealNode node : NEW.others(NEW.node(0))) {
-      String command = first.path("commands").path(node.name()).asText();
+      String command = first.path("commands").path(node.name()).asString();
       List<String> arguments = new ArrayList<>(List.of(command.split(" ", -1)));
       arguments.removeFirst();
       arguments.set(arguments.indexOf("DIR"), node.dataDir().toString());
@@ -339,7 +339,7 @@ final class RestoreIT {
     assertEquals(numberOfInvoice, invoice(NEW, "before-the-backup"));
     for (String name : List.of("invoices", "monotonic", "typeid")) {
       Answer held = NEW.node(1).generate("{\"namespace\":\"%s\",\"ref\":\"new\"}".formatted(name));
-      assertEquals("namespace_held", held.json().path("code").asText(), held::toString);
+      assertEquals("namespace_held", held.json().path("code").asString(), held::toString);
     }
     NEW.run("namespace", "resume", "*/*", "--skip-bound", "--yes");
     assertNotEquals(numberOfInvoice, invoice(NEW, "after-the-restore"));
@@ -398,7 +398,7 @@ final class RestoreIT {
   @Test
   @Order(10)
   void snowflakesResumeOnceTheyCannotCollideWithTheOldCluster() throws InterruptedException {
-    Instant from = Instant.parse(first.path("snowflakes_from").asText());
+    Instant from = Instant.parse(first.path("snowflakes_from").asString());
     if (Instant.now().isBefore(from.minusSeconds(30))) {
       Answer early = NEW.node(0).generate("{\"format\":\"snowflake\"}");
       assertEquals(503, early.status(), early::toString);

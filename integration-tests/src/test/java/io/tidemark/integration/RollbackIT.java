@@ -6,8 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -21,6 +19,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.function.Executable;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Whatever this version accepts at an earlier release's feature level, that release reads after a
@@ -125,8 +125,8 @@ final class RollbackIT {
   }
 
   private Executable issues(JsonNode namespace) {
-    String name = namespace.required("name").asText();
-    String template = namespace.path("template").asText();
+    String name = namespace.required("name").asString();
+    String template = namespace.path("template").asString();
     String series = template.contains("{series}") ? "&series=A" : "";
     String ref = template.contains("{rand") ? "" : "&ref=rolled-back";
     return () -> ok(call("POST", "/generate?namespace=" + name + series + ref, "{}"));

@@ -3,7 +3,6 @@ package io.tidemark.integration;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -17,6 +16,7 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Enables access control and then peer TLS on a cluster under load, following the operator's guide.
@@ -108,19 +108,19 @@ final class SecuringIT {
     for (String mode : List.of("accept", "prefer", "required")) {
       cluster.nodes().forEach(node -> tell(node, mode));
       supervisor.restartAll();
-      awaitMembers(member -> member.path("peer_tls").asText().equals(mode));
+      awaitMembers(member -> member.path("peer_tls").asString().equals(mode));
     }
     certs("renew");
     Instant later = Instant.now().plus(300, ChronoUnit.DAYS);
     awaitMembers(
-        member -> Instant.parse(member.path("peer_certificate_ends").asText()).isAfter(later));
+        member -> Instant.parse(member.path("peer_certificate_ends").asString()).isAfter(later));
     // A restarted node connects with the new certificates, even to nodes that did not restart.
     long before = cluster.node(0).cluster().path("members").get(1).path("incarnation").asLong();
     cluster.node(1).process().terminate();
     awaitMembers(
         member ->
             member.path("ready").asBoolean()
-                && (!member.path("name").asText().equals("n2")
+                && (!member.path("name").asString().equals("n2")
                     || member.path("incarnation").asLong() > before));
   }
 

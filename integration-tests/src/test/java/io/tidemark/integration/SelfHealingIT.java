@@ -45,7 +45,7 @@ final class SelfHealingIT {
     }
     cluster.awaitAllReady();
     cluster.putNamespaces();
-    String id = cluster.node(0).cluster().path("cluster_id").asText();
+    String id = cluster.node(0).cluster().path("cluster_id").asString();
 
     growWithTwoReconcilers(id);
     shrinkFromUnderTheLeader();
@@ -119,7 +119,7 @@ final class SelfHealingIT {
 
     Files.delete(idFile);
     cluster.awaitAllReady();
-    assertNotEquals(id, cluster.node(0).cluster().path("cluster_id").asText());
+    assertNotEquals(id, cluster.node(0).cluster().path("cluster_id").asString());
   }
 
   private String reconcile(int voters) {
@@ -135,7 +135,7 @@ final class SelfHealingIT {
     Awaitility.await("the members")
         .atMost(RealCluster.PATIENCE)
         .until(
-            () -> voters.getLast().cluster().path("members").findValuesAsText("name"),
+            () -> voters.getLast().cluster().path("members").findValuesAsString("name"),
             voters.stream().map(RealNode::name).toList()::equals);
   }
 

@@ -78,7 +78,7 @@ final class SharedCluster implements BeforeAllCallback, BeforeEachCallback {
               () ->
                   assertEquals(
                       Collections.nCopies(SIZE, "up"),
-                      node.cluster().path("members").findValuesAsText("state")));
+                      node.cluster().path("members").findValuesAsString("state")));
     }
   }
 }

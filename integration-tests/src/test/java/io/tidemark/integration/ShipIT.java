@@ -4,8 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.tidemark.network.PortForward;
 import io.tidemark.tools.FreePorts;
 import java.io.IOException;
@@ -19,6 +17,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /** Events reach a real PostgreSQL exactly once, whichever process is killed. */
 @ExtendWith(ClusterLogs.class)
@@ -161,7 +161,7 @@ final class ShipIT {
               .path("targets")
               .path(0)
               .path("rawSql")
-              .asText()
+              .asString()
               .replaceAll(
                   "\\$__timeFilter\\(([a-z]+)\\)", "$1 between now() - interval '1 day' and now()");
       boolean nothingRefused = query.contains("permission");

@@ -52,14 +52,14 @@ final class TenantHistory {
           post(node, "/v1/tenants/%s/undelete".formatted(tenant));
           ok(node.put(invoices(tenant), RULE));
           assertEquals(number, storedNumber(node, tenant));
-          assertNotEquals(number, ok(generate(node, tenant, "second")).required("id").asText());
+          assertNotEquals(number, ok(generate(node, tenant, "second")).required("id").asString());
         });
   }
 
   private static String create(RealNode node, String tenant) {
     ok(node.put("/v1/tenants/" + tenant, "{}"));
     ok(node.put(invoices(tenant), RULE));
-    return ok(generate(node, tenant, "first")).required("id").asText();
+    return ok(generate(node, tenant, "first")).required("id").asString();
   }
 
   private static Answer generate(RealNode node, String tenant, String ref) {
@@ -70,7 +70,7 @@ final class TenantHistory {
   private static String storedNumber(RealNode node, String tenant) {
     return ok(node.get("/v1/namespaces/invoices/refs/first?tenant=" + tenant))
         .required("id")
-        .asText();
+        .asString();
   }
 
   private static void post(RealNode node, String path) {

@@ -7,7 +7,6 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assertions.fail;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.tidemark.core.access.DeletedTenant;
 import io.tidemark.core.register.RegisterCommand;
 import io.tidemark.core.state.View;
@@ -41,6 +40,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import redis.clients.jedis.Jedis;
 import redis.clients.jedis.exceptions.JedisDataException;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Suspends, resumes, deletes and purges a tenant of an encrypted cluster with an issuer. {@code
@@ -81,9 +81,9 @@ final class TenantPurgeIT {
   void aTenantIsSuspendedAndThenPurgedThroughARotationAndAKill() throws Exception {
     timed("start", this::start);
     leavingKey = createTenant(LEAVING.value());
-    leaving = RealNode.showing(leavingKey.required("key").asText());
+    leaving = RealNode.showing(leavingKey.required("key").asString());
     // This name sorts first, so its scans end at the deleted rows.
-    var other = RealNode.showing(createTenant("bystander").required("key").asText());
+    var other = RealNode.showing(createTenant("bystander").required("key").asString());
     timed("suspension", () -> suspendAndResume(other));
     timed("import", this::importDocuments);
     deleteTenant();
@@ -137,7 +137,7 @@ final class TenantPurgeIT {
       for (RealNode node : cluster.everyone()) {
         Jedis redis = new Jedis("127.0.0.1", redisPort(node), Connection.READ_MILLIS_MAX);
         connections.put(node, redis);
-        redis.auth(leavingKey.required("key").asText());
+        redis.auth(leavingKey.required("key").asString());
         assertServed(node, redis);
       }
       List<JsonNode> issued = ids(idempotentRequests(cluster.node(0), "early"));
@@ -170,7 +170,7 @@ final class TenantPurgeIT {
         state + " everywhere",
         () -> {
           JsonNode changed = post(TENANT + "/" + action, root, "");
-          assertEquals(state, changed.required("state").asText());
+          assertEquals(state, changed.required("state").asString());
           return changed.required("still_holding").isEmpty();
         });
   }
@@ -241,7 +241,7 @@ final class TenantPurgeIT {
     for (String namespace : NAMESPACES.keySet()) {
       ok(node.call("DELETE", "/v1/namespaces/" + namespace, leaving, null));
     }
-    String key = leavingKey.required("id").asText();
+    String key = leavingKey.required("id").asString();
     ok(node.call("DELETE", "/v1/keys/%s?tenant=%s".formatted(key, LEAVING), root, null));
     ok(node.call("DELETE", TENANT, root, null));
   }
@@ -261,7 +261,7 @@ final class TenantPurgeIT {
     int rowsAtKill = purgedRows(survivor);
     Measured.print("rows_at_kill", rowsAtKill);
 
-    await("purged", () -> tenant(survivor).required("state").asText().equals("purged"));
+    await("purged", () -> tenant(survivor).required("state").asString().equals("purged"));
     Measured.print("purge_millis", Bounds.millisSince(begun));
     int rows = purgedRows(survivor);
     Measured.print("rows", rows);

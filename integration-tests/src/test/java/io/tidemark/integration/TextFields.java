@@ -1,10 +1,10 @@
 package io.tidemark.integration;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
 
 /** Lists the fields and parameters in which the OpenAPI document accepts text for a change. */
 final class TextFields {
@@ -63,8 +63,8 @@ final class TextFields {
     List<String> segments = List.of(path.split("/"));
     for (JsonNode listed : operation.path("parameters")) {
       JsonNode parameter = resolve(listed);
-      String place = parameter.path("in").asText();
-      String name = parameter.path("name").asText();
+      String place = parameter.path("in").asString();
+      String name = parameter.path("name").asString();
       if (!place.equals("path")) {
         fields.add(place + "." + name);
       }
@@ -83,7 +83,7 @@ final class TextFields {
             .flatMap(word -> schema.path(word).valueStream())
             .toList();
     if (schema.has("$ref")) {
-      String pointer = schema.path("$ref").asText().substring(1);
+      String pointer = schema.path("$ref").asString().substring(1);
       schema(pointer.substring(pointer.lastIndexOf('/') + 1), document.at(pointer));
     } else if (!alternatives.isEmpty()) {
       alternatives.forEach(alternative -> schema(name, alternative));
@@ -100,6 +100,6 @@ final class TextFields {
   }
 
   private JsonNode resolve(JsonNode node) {
-    return node.has("$ref") ? document.at(node.path("$ref").asText().substring(1)) : node;
+    return node.has("$ref") ? document.at(node.path("$ref").asString().substring(1)) : node;
   }
 }

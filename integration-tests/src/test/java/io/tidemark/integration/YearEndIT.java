@@ -77,6 +77,6 @@ final class YearEndIT {
   /** Opens a transaction, because an idle node advances replicated time only now and then. */
   private Instant replicatedTime() {
     Answer opened = node.call("PUT", "/v1/transactions/" + UUID.randomUUID(), Map.of(), "{}");
-    return opened.ok() ? Instant.parse(opened.json().path("opened_at").asText()) : Instant.MIN;
+    return opened.ok() ? Instant.parse(opened.json().path("opened_at").asString()) : Instant.MIN;
   }
 }

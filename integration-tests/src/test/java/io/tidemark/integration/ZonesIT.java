@@ -32,7 +32,7 @@ final class ZonesIT {
     RealNode preferred = cluster.node(2);
     assertEquals(
         List.of("z-n1", "z-n2", "z-n3"),
-        preferred.cluster().path("members").findValuesAsText("zone"));
+        preferred.cluster().path("members").findValuesAsString("zone"));
     String metrics = preferred.get("/metrics").body();
     for (String line :
         List.of(

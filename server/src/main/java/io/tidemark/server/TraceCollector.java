@@ -1,7 +1,5 @@
 package io.tidemark.server;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.tidemark.node.cluster.process.Build;
 import io.tidemark.node.support.outbound.OutboundProxies;
 import io.tidemark.node.support.outbound.OutboundTrust;
@@ -29,6 +27,8 @@ import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.json.JsonMapper;
 
 /**
  * Delivers batches to an OpenTelemetry collector, with the retries that OTLP/HTTP specifies. Used
@@ -162,7 +162,7 @@ final class TraceCollector {
   private boolean rejectsSome(String body) {
     try {
       return mapper.readTree(body).at("/partialSuccess/rejectedSpans").asLong() > 0;
-    } catch (JsonProcessingException _) {
+    } catch (JacksonException _) {
       return false;
     }
   }

@@ -1,8 +1,5 @@
 package io.tidemark.server;
 
-import com.fasterxml.jackson.databind.json.JsonMapper;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.tidemark.access.Redaction;
 import io.tidemark.http.edge.AccessLog;
 import io.tidemark.http.edge.RouteTemplates;
@@ -23,6 +20,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Exports one span per sampled request to an OpenTelemetry collector, as JSON over HTTP (OTLP 1.0).

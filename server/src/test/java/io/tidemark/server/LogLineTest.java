@@ -11,9 +11,6 @@ import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.classic.spi.LoggingEvent;
 import ch.qos.logback.core.ConsoleAppender;
 import ch.qos.logback.core.joran.spi.JoranException;
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.Objects;
@@ -21,6 +18,8 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /** The format of a node's log, with the bundled logging configuration. */
 final class LogLineTest {
@@ -78,7 +77,7 @@ final class LogLineTest {
   }
 
   @Test
-  void theJsonFormatHasTheSameFields() throws JoranException, JsonProcessingException {
+  void theJsonFormatHasTheSameFields() throws JoranException {
     context.reset();
     context.putProperty("tidemark.log.format", "-json");
     configure();
@@ -87,10 +86,10 @@ final class LogLineTest {
     String line = encoded("stderr-json", message, thrown, Map.of("request_id", "r-1"));
     assertTrue(line.chars().allMatch(c -> c == '\n' || (c >= ' ' && c <= '~')), line);
     JsonNode json = new JsonMapper().readTree(line);
-    assertEquals(message, json.path("formattedMessage").asText());
-    assertEquals("r-1", json.path("mdc").path("request_id").asText());
-    assertEquals("bad", json.path("throwable").path("message").asText());
-    assertEquals("INFO", json.path("level").asText());
+    assertEquals(message, json.path("formattedMessage").asString());
+    assertEquals("r-1", json.path("mdc").path("request_id").asString());
+    assertEquals("bad", json.path("throwable").path("message").asString());
+    assertEquals("INFO", json.path("level").asString());
   }
 
   @Test

@@ -2,8 +2,6 @@ package io.tidemark.server;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.sun.net.httpserver.HttpsConfigurator;
 import com.sun.net.httpserver.HttpsServer;
 import io.tidemark.node.support.certificate.TlsFiles;
@@ -21,6 +19,8 @@ import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /** The spans that an OpenTelemetry collector receives. */
 @Tag("slow")
@@ -47,9 +47,9 @@ final class TraceExportTest {
               .at("/resourceSpans/0/scopeSpans/0/spans");
       assertEquals(1, spans.size(), spans::toString);
       JsonNode span = spans.path(0);
-      assertEquals(TRACE, span.path("traceId").asText());
-      assertEquals(PARENT, span.path("parentSpanId").asText());
-      assertEquals("POST /v1/generate", span.path("name").asText());
+      assertEquals(TRACE, span.path("traceId").asString());
+      assertEquals(PARENT, span.path("parentSpanId").asString());
+      assertEquals("POST /v1/generate", span.path("name").asString());
       assertEquals(
           1_500, span.path("endTimeUnixNano").asLong() - span.path("startTimeUnixNano").asLong());
       assertEquals(2, span.at("/status/code").asInt());

@@ -1,15 +1,15 @@
 package io.tidemark.encoding;
 
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonToken;
-import com.fasterxml.jackson.core.StreamReadConstraints;
-import com.fasterxml.jackson.core.util.JsonRecyclerPools;
-import com.fasterxml.jackson.dataformat.cbor.CBORFactory;
-import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.JsonToken;
+import tools.jackson.core.ObjectReadContext;
+import tools.jackson.core.StreamReadConstraints;
+import tools.jackson.core.util.JsonRecyclerPools;
+import tools.jackson.dataformat.cbor.CBORFactory;
 
 /**
  * Reads what {@link CborWriter} writes, treating the input as untrusted. Memory use is proportional
@@ -48,7 +48,7 @@ final class CborReader {
    * @throws EncodingException if the bytes are not such a value
    */
   static <T> T decode(String what, byte[] bytes, Function<CborReader, T> content) {
-    try (JsonParser parser = FACTORY.createParser(bytes)) {
+    try (JsonParser parser = FACTORY.createParser(ObjectReadContext.empty(), bytes)) {
       CborReader reader = new CborReader(what, parser);
       T value = content.apply(reader);
       if (parser.nextToken() != null) {
@@ -57,7 +57,7 @@ final class CborReader {
       return value;
     } catch (EncodingException e) {
       throw e;
-    } catch (IOException | RuntimeException e) {
+    } catch (RuntimeException e) {
       // Decoding has no side effects, so any failure in the parser or in a value's constructor
       // means that the input is malformed.
       throw new MalformedEncodingException(
@@ -111,11 +111,7 @@ final class CborReader {
 
   long number() {
     expect(JsonToken.VALUE_NUMBER_INT, "a number");
-    try {
-      return parser.getLongValue();
-    } catch (IOException e) {
-      throw unreadable(e);
-    }
+    return parser.getLongValue();
   }
 
   /** Reads a number that must fit in an {@code int}. */
@@ -129,11 +125,7 @@ final class CborReader {
 
   String text() {
     expect(JsonToken.VALUE_STRING, "text");
-    try {
-      return parser.getText();
-    } catch (IOException e) {
-      throw unreadable(e);
-    }
+    return parser.getString();
   }
 
   boolean flag() {
@@ -165,11 +157,7 @@ final class CborReader {
 
   private void skip() {
     next();
-    try {
-      parser.skipChildren();
-    } catch (IOException e) {
-      throw unreadable(e);
-    }
+    parser.skipChildren();
   }
 
   private void expect(JsonToken token, String name) {
@@ -195,19 +183,10 @@ final class CborReader {
   }
 
   private JsonToken read() {
-    JsonToken token;
-    try {
-      token = parser.nextToken();
-    } catch (IOException e) {
-      throw unreadable(e);
-    }
+    JsonToken token = parser.nextToken();
     if (token == null) {
       throw malformed("it ends too soon");
     }
     return token;
-  }
-
-  private MalformedEncodingException unreadable(IOException e) {
-    return new MalformedEncodingException("%s is malformed: %s".formatted(what, e.getMessage()), e);
   }
 }

@@ -1,8 +1,5 @@
 package io.tidemark.encoding;
 
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonToken;
-import com.fasterxml.jackson.dataformat.cbor.CBORFactory;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -10,6 +7,10 @@ import java.nio.file.StandardOpenOption;
 import java.util.HexFormat;
 import java.util.StringJoiner;
 import java.util.stream.Collectors;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.JsonToken;
+import tools.jackson.core.ObjectReadContext;
+import tools.jackson.dataformat.cbor.CBORFactory;
 
 /**
  * Bytes that an earlier version wrote and every later version must read. The file has a descriptive
@@ -53,7 +54,7 @@ record GoldenFile(Path path) {
 
   /** The diagnostic notation of RFC 8949, section 8, for the types that the encodings use. */
   static String diagnosticOf(byte[] bytes) throws IOException {
-    try (JsonParser parser = new CBORFactory().createParser(bytes)) {
+    try (JsonParser parser = new CBORFactory().createParser(ObjectReadContext.empty(), bytes)) {
       parser.nextToken();
       return diagnosticOf(parser);
     }
@@ -61,10 +62,10 @@ record GoldenFile(Path path) {
 
   private static String diagnosticOf(JsonParser parser) throws IOException {
     if (parser.currentToken() == JsonToken.VALUE_STRING) {
-      return "\"" + parser.getText() + "\"";
+      return "\"" + parser.getString() + "\"";
     }
     if (parser.currentToken() != JsonToken.START_ARRAY) {
-      return parser.getText();
+      return parser.getString();
     }
     StringJoiner items = new StringJoiner(", ", "[", "]");
     while (parser.nextToken() != JsonToken.END_ARRAY) {

@@ -2,6 +2,7 @@ package io.tidemark.node.issue;
 
 import com.github.f4b6a3.ulid.UlidCreator;
 import com.github.f4b6a3.uuid.UuidCreator;
+import io.tidemark.benchmarks.MemorySegments;
 import io.tidemark.core.value.IdRange;
 import io.tidemark.core.value.PeriodLabel;
 import io.tidemark.layout.SnowflakeLayout;
@@ -20,7 +21,6 @@ import java.util.UUID;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
-import me.ahoo.cosid.segment.IdSegmentDistributor;
 import me.ahoo.cosid.segment.SegmentChainId;
 import org.jspecify.annotations.Nullable;
 import org.openjdk.jmh.annotations.Benchmark;
@@ -55,7 +55,7 @@ public class IssuingBenchmark {
   private final AtomicLong atomic = new AtomicLong();
   private final RangeHolding holding = holding();
   private final RangePool pool = pool();
-  private final SegmentChainId chain = new SegmentChainId(new IdSegmentDistributor.Atomic());
+  private final SegmentChainId chain = new SegmentChainId(new MemorySegments());
   private final StampCounter stamps = new StampCounter(22, System.currentTimeMillis());
   private final StampCounter workerStamps = new StampCounter(12, System.currentTimeMillis());
   private final SnowflakeLayout layout = SnowflakePreset.TWITTER.layout();

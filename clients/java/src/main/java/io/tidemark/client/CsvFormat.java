@@ -38,7 +38,7 @@ public record CsvFormat(char separator, boolean excel) {
 
   String line(List<String> cells) {
     StringJoiner line = new StringJoiner(String.valueOf(separator), "", "\r\n");
-    cells.forEach(cell -> line.add(quoted(excel ? asText(cell) : cell)));
+    cells.forEach(cell -> line.add(quoted(excel ? asString(cell) : cell)));
     return line.toString();
   }
 
@@ -49,7 +49,7 @@ public record CsvFormat(char separator, boolean excel) {
   }
 
   /** Spreadsheets convert even quoted cells, so text is written as a string constant. */
-  private static String asText(String value) {
+  private static String asString(String value) {
     if (value.isEmpty() || WORDS.matcher(value).matches()) {
       return value;
     }

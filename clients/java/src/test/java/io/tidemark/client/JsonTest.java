@@ -2,9 +2,6 @@ package io.tidemark.client;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.DeserializationFeature;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -13,6 +10,8 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.ObjectMapper;
 
 /** Our JSON parser accepts the same texts as Jackson and produces the same values. */
 final class JsonTest {
@@ -25,8 +24,7 @@ final class JsonTest {
   /** Fragments that may or may not make a text invalid. */
   private static final String CHANGES = "{}[]\",:\\u0019.eE+-tfn /\n\u0001é";
 
-  private static final ObjectMapper JACKSON =
-      new ObjectMapper().enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS);
+  private static final ObjectMapper JACKSON = new ObjectMapper();
 
   private static Object value(Random random, int depth) {
     return switch (random.nextInt(depth > 3 ? 5 : 7)) {
@@ -79,7 +77,7 @@ final class JsonTest {
       return JACKSON.writeValueAsString(plain(Json.read(text)));
     } catch (MalformedResponseException e) {
       return "no JSON";
-    } catch (JsonProcessingException e) {
+    } catch (JacksonException e) {
       throw new AssertionError(e);
     }
   }
@@ -106,7 +104,7 @@ final class JsonTest {
   private static String readByJackson(String text) {
     try {
       return JACKSON.writeValueAsString(plain(JACKSON.readValue(text, Object.class)));
-    } catch (JsonProcessingException e) {
+    } catch (JacksonException e) {
       return e.getOriginalMessage().contains("surrogate") ? NO_VERDICT : "no JSON";
     }
   }

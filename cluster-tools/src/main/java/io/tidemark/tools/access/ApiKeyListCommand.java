@@ -1,6 +1,5 @@
 package io.tidemark.tools.access;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
 import io.tidemark.http.api.access.Key;
 import io.tidemark.http.api.access.KeyPage;
 import io.tidemark.tools.client.ClientOptions;
@@ -26,7 +25,7 @@ final class ApiKeyListCommand implements Callable<Integer> {
   @Mixin private ClientOptions client;
 
   @Override
-  public Integer call() throws JsonProcessingException {
+  public Integer call() {
     return WarnedList.print(
         spec, client, "/v1/keys", KeyPage.class, HEADER, ApiKeyListCommand::row, Key::warnings);
   }

@@ -1,7 +1,5 @@
 package io.tidemark.tools.access;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.tidemark.http.api.access.Access;
 import io.tidemark.http.api.access.AccessRequest;
 import io.tidemark.http.json.ApiJson;
@@ -16,6 +14,8 @@ import io.tidemark.tools.output.CommandOutput;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Model.CommandSpec;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Changes the access mode. This requires a root key: either the one supplied or, if the cluster
@@ -109,7 +109,7 @@ final class ModeChange {
     try {
       ObjectNode json = (ObjectNode) ApiJson.MAPPER.readTree(body);
       return json.put("mode", mode).toString();
-    } catch (JsonProcessingException e) {
+    } catch (JacksonException e) {
       throw new IllegalStateException("the node's response is not JSON", e);
     }
   }

@@ -1,6 +1,5 @@
 package io.tidemark.tools.access;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
 import io.tidemark.http.api.access.ClaimsField;
 import io.tidemark.http.api.access.TokenIssuerList;
 import io.tidemark.http.api.access.TokenIssuerResponse;
@@ -29,7 +28,7 @@ final class TokenIssuersCommand implements Callable<Integer> {
   @Mixin private ClientOptions client;
 
   @Override
-  public Integer call() throws JsonProcessingException {
+  public Integer call() {
     return WarnedList.print(
         spec,
         client,

@@ -1,7 +1,5 @@
 package io.tidemark.tools.access;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
 import io.tidemark.core.access.RequiredClaims;
 import io.tidemark.http.api.access.ClaimsField;
 import io.tidemark.http.api.access.TokenIssuerRequest;
@@ -32,6 +30,8 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
 
 /** Registers an external token issuer. */
 @Command(
@@ -138,7 +138,7 @@ final class TokenTrustCommand implements Callable<Integer> {
           file == null
               ? null
               : ApiJson.MAPPER.readTree(UnicodeText.decode(Files.readAllBytes(file)));
-    } catch (JsonProcessingException e) {
+    } catch (JacksonException e) {
       return fail("%s is not valid JSON: %s".formatted(file, JsonErrors.describe(e)));
     } catch (IOException e) {
       return fail("%s can't be read: %s".formatted(file, e));

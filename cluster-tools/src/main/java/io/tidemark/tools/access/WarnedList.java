@@ -1,6 +1,5 @@
 package io.tidemark.tools.access;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
 import io.tidemark.http.api.Page;
 import io.tidemark.tools.client.ClientOptions;
 import io.tidemark.tools.output.Pages;
@@ -26,8 +25,7 @@ final class WarnedList {
       Class<P> type,
       List<String> header,
       Function<T, List<String>> row,
-      Function<T, @Nullable List<String>> warningsOf)
-      throws JsonProcessingException {
+      Function<T, @Nullable List<String>> warningsOf) {
     StringBuilder warnings = new StringBuilder();
     Function<T, List<String>> collecting =
         item -> {

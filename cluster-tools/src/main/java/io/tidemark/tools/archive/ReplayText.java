@@ -1,6 +1,5 @@
 package io.tidemark.tools.archive;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.tidemark.http.json.ApiJson;
 import io.tidemark.node.recovery.archive.restore.ReplayReport;
 import io.tidemark.node.recovery.archive.restore.ReplayReport.Exactness;
@@ -14,6 +13,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Formats the result of {@code archive verify} and {@code archive restore}.

@@ -1,6 +1,5 @@
 package io.tidemark.tools.archive;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.tidemark.core.restore.Restoration;
 import io.tidemark.core.value.NodeName;
 import io.tidemark.crypto.MasterKey;
@@ -24,6 +23,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * A data directory that was restored straight from the archive. Only an exact restore can do that:

@@ -1,6 +1,5 @@
 package io.tidemark.tools.bench;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.tidemark.http.json.ApiJson;
 import io.tidemark.tools.output.Columns;
 import java.math.BigDecimal;
@@ -11,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import org.HdrHistogram.Histogram;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * The result of a benchmark run.

@@ -1,6 +1,5 @@
 package io.tidemark.tools.certs;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
 import io.tidemark.http.json.ApiJson;
 import java.io.IOException;
 import java.time.Duration;
@@ -9,6 +8,7 @@ import java.util.List;
 import java.util.Locale;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
+import tools.jackson.databind.node.ArrayNode;
 
 /** Lists certificates and their expiry dates. */
 @Command(

@@ -1,6 +1,5 @@
 package io.tidemark.tools.check;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.tidemark.findings.CheckResult;
 import io.tidemark.findings.CheckResult.Measure;
 import io.tidemark.findings.Tenths;
@@ -10,6 +9,7 @@ import io.tidemark.tools.output.CommandOutput;
 import java.util.Locale;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Model.CommandSpec;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Prints the result of a check as the Monitoring Plugins Development Guidelines require: one line,

@@ -1,14 +1,14 @@
 package io.tidemark.tools.client;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.json.JsonMapper;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.tidemark.http.json.ApiJson;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * An HTTP API request.
@@ -33,8 +33,10 @@ public record ApiCall(
   private static final JsonMapper REQUESTS =
       ApiJson.MAPPER
           .rebuild()
-          .defaultPropertyInclusion(
-              JsonInclude.Value.construct(JsonInclude.Include.NON_NULL, JsonInclude.Include.ALWAYS))
+          .changeDefaultPropertyInclusion(
+              _ ->
+                  JsonInclude.Value.construct(
+                      JsonInclude.Include.NON_NULL, JsonInclude.Include.ALWAYS))
           .build();
 
   public ApiCall {
@@ -76,7 +78,7 @@ public record ApiCall(
   public static String json(Record body) {
     try {
       return REQUESTS.writeValueAsString(body);
-    } catch (JsonProcessingException e) {
+    } catch (JacksonException e) {
       throw new IllegalStateException("can't write a " + body.getClass().getName(), e);
     }
   }

@@ -1,9 +1,9 @@
 package io.tidemark.tools.client;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
 import io.tidemark.http.json.ApiJson;
 import java.util.List;
 import java.util.Optional;
+import tools.jackson.core.JacksonException;
 
 /** The result of an {@link ApiCall}. */
 public sealed interface ApiResult {
@@ -52,7 +52,7 @@ public sealed interface ApiResult {
     public <T> T as(Class<T> type) {
       try {
         return ApiJson.MAPPER.readValue(text, type);
-      } catch (JsonProcessingException e) {
+      } catch (JacksonException e) {
         throw new IllegalStateException(
             "the response of %s is not the expected JSON".formatted(endpoint), e);
       }
@@ -64,7 +64,7 @@ public sealed interface ApiResult {
     public <T> Optional<T> tryAs(Class<T> type) {
       try {
         return Optional.ofNullable(ApiJson.MAPPER.readValue(text, type));
-      } catch (JsonProcessingException e) {
+      } catch (JacksonException e) {
         return Optional.empty();
       }
     }

@@ -1,9 +1,9 @@
 package io.tidemark.tools.client;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Tracks across failovers whether a request may have taken effect. If it may have, only a success
@@ -59,7 +59,7 @@ public final class CallOutcome {
     String warning =
         "it is not known whether this took effect (%s); check before you act on it"
             .formatted(doubt);
-    String detail = problem.path("detail").asText("");
+    String detail = problem.path("detail").asString("");
     problem.put("outcome", "unknown");
     problem.put("detail", detail.isEmpty() ? warning : warning + ". Last response: " + detail);
     return new ApiResult.Response(response.endpoint(), response.status(), problem.toString());

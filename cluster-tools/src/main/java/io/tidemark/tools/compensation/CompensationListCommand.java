@@ -1,6 +1,5 @@
 package io.tidemark.tools.compensation;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
 import io.tidemark.http.api.transaction.CompensationPage;
 import io.tidemark.http.api.transaction.CompensationResponse;
 import io.tidemark.tools.client.ClientOptions;
@@ -44,7 +43,7 @@ final class CompensationListCommand implements Callable<Integer> {
   private boolean failing;
 
   @Override
-  public Integer call() throws JsonProcessingException {
+  public Integer call() {
     String path = Pages.withParameter(CompensationCommand.ALL, "state", state);
     path = Pages.withParameter(path, "transaction", transaction);
     path = Pages.withParameter(path, "failing", failing ? "true" : null);

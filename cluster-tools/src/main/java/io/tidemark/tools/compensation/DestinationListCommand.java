@@ -1,6 +1,5 @@
 package io.tidemark.tools.compensation;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
 import io.tidemark.http.api.transaction.DestinationList;
 import io.tidemark.tools.client.ClientOptions;
 import io.tidemark.tools.output.Pages;
@@ -21,7 +20,7 @@ final class DestinationListCommand implements Callable<Integer> {
   @Mixin private ClientOptions client;
 
   @Override
-  public Integer call() throws JsonProcessingException {
+  public Integer call() {
     return Pages.print(
         spec,
         client,

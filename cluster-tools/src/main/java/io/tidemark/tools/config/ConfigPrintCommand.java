@@ -1,6 +1,5 @@
 package io.tidemark.tools.config;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
 import io.tidemark.http.json.ApiJson;
 import io.tidemark.node.config.ConfigReport;
 import io.tidemark.node.config.EffectiveSetting;
@@ -20,6 +19,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
+import tools.jackson.databind.node.ArrayNode;
 
 /** Prints every setting and where it comes from. */
 @Command(

@@ -1,8 +1,8 @@
 package io.tidemark.tools.debug;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.tidemark.http.json.ApiJson;
 import java.time.InstantSource;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Records which files a bundle has from each node, and which could not be fetched. */
 final class DebugManifest {

@@ -1,6 +1,5 @@
 package io.tidemark.tools.debug;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.tidemark.access.Redaction;
 import io.tidemark.core.value.NodeName;
 import io.tidemark.http.api.cluster.Cluster;
@@ -17,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * A node to collect diagnostics from.

@@ -31,7 +31,7 @@ record Checkout(DemoApi api, String webhooks) {
 
   /** Numbers a credit note for the invoice of an order. */
   void creditNote(long order) throws IOException {
-    String invoice = api.get("/v1/namespaces/invoices/refs/" + ref(order)).path("id").asText();
+    String invoice = api.get("/v1/namespaces/invoices/refs/" + ref(order)).path("id").asString();
     api.post(
         "/generate",
         Map.of(

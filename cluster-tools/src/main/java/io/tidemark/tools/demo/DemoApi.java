@@ -1,6 +1,5 @@
 package io.tidemark.tools.demo;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.tidemark.http.json.ApiJson;
 import io.tidemark.tools.client.ApiCall;
 import io.tidemark.tools.client.ApiClient;
@@ -12,6 +11,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Sends the demo's own requests. Each must be safe to repeat, because it fails over to other nodes.

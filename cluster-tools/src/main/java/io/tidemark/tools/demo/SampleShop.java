@@ -1,6 +1,5 @@
 package io.tidemark.tools.demo;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.time.LocalDate;
 import java.util.HashMap;
@@ -9,6 +8,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Fills a cluster with a made-up shop through the public API. An interrupted fill can be repeated.
@@ -182,7 +182,7 @@ final class SampleShop {
         id.isPresent()
             ? root.post("/v1/keys/%s/rotate".formatted(id.get()), Map.of())
             : createKey(SHOP_KEY, "issuer");
-    return key.path("key").asText();
+    return key.path("key").asString();
   }
 
   private JsonNode createKey(String description, String role) throws IOException {
@@ -194,8 +194,8 @@ final class SampleShop {
     return root.get("/v1/keys")
         .path("keys")
         .valueStream()
-        .filter(key -> key.path("description").asText().equals(description))
-        .map(key -> key.path("id").asText())
+        .filter(key -> key.path("description").asString().equals(description))
+        .map(key -> key.path("id").asString())
         .findFirst();
   }
 }

@@ -1,6 +1,5 @@
 package io.tidemark.tools.document;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
 import io.tidemark.http.api.register.DocumentPage;
 import io.tidemark.http.api.register.ListedDocument;
 import io.tidemark.tools.client.ClientOptions;
@@ -41,7 +40,7 @@ final class DocumentsListCommand implements Callable<Integer> {
   @Mixin private DocumentSelection selection;
 
   @Override
-  public Integer call() throws JsonProcessingException {
+  public Integer call() {
     return Pages.print(
         spec, client, selection.path(), DocumentPage.class, HEADER, DocumentsListCommand::row);
   }

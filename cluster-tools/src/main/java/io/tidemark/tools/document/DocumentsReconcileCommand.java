@@ -1,6 +1,5 @@
 package io.tidemark.tools.document;
 
-import com.fasterxml.jackson.core.JsonGenerator;
 import io.tidemark.http.api.file.Discrepancy;
 import io.tidemark.http.api.file.ReconciliationReport;
 import io.tidemark.http.json.ApiJson;
@@ -30,6 +29,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
+import tools.jackson.core.StreamWriteFeature;
 
 /** Compares a file with the register. */
 @Command(
@@ -113,10 +113,7 @@ final class DocumentsReconcileCommand implements Callable<Integer> {
     messages.describe(report.file(), report.skipped(), report.warnings());
     PrintWriter out = spec.commandLine().getOut();
     if (client.output() == ClientOptions.Output.JSON) {
-      ApiJson.MAPPER
-          .writer()
-          .without(JsonGenerator.Feature.AUTO_CLOSE_TARGET)
-          .writeValue(out, report);
+      ApiJson.MAPPER.writer().without(StreamWriteFeature.AUTO_CLOSE_TARGET).writeValue(out, report);
       out.print('\n');
     } else if (report.problems().isEmpty()) {
       report.onlyHere().forEach(each -> out.print(line("only here", each)));

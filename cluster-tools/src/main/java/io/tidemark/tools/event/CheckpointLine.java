@@ -1,8 +1,5 @@
 package io.tidemark.tools.event;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.nimbusds.jose.JOSEException;
 import com.nimbusds.jose.JWSAlgorithm;
 import com.nimbusds.jose.crypto.ECDSAVerifier;
@@ -19,6 +16,9 @@ import java.nio.file.NoSuchFileException;
 import java.text.ParseException;
 import java.util.Objects;
 import java.util.concurrent.locks.LockSupport;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * The last line of an export: the cluster's signature over the last event, and the public key.
@@ -77,7 +77,7 @@ public record CheckpointLine(String event, String hash, String issuer, String ke
     return response;
   }
 
-  private static String of(String signature, JsonNode keys) throws JsonProcessingException {
+  private static String of(String signature, JsonNode keys) {
     ObjectNode line = ApiJson.MAPPER.createObjectNode().put(CHECKPOINT, signature);
     try {
       JsonNode key = keyIn(keys, SignedJWT.parse(signature).getHeader().getKeyID());
@@ -93,7 +93,7 @@ public record CheckpointLine(String event, String hash, String issuer, String ke
   /** Returns the key with this id from a key set, or a missing node. */
   static JsonNode keyIn(JsonNode keys, String id) {
     for (JsonNode key : keys.path("keys")) {
-      if (key.path("kid").asText().equals(id)) {
+      if (key.path("kid").asString().equals(id)) {
         return key;
       }
     }
@@ -111,7 +111,7 @@ public record CheckpointLine(String event, String hash, String issuer, String ke
       if (!line.path(KEY).isObject()) {
         throw new IllegalArgumentException("its key is missing");
       }
-      SignedJWT signed = SignedJWT.parse(line.path(CHECKPOINT).asText());
+      SignedJWT signed = SignedJWT.parse(line.path(CHECKPOINT).asString());
       ECKey key = ECKey.parse(line.path(KEY).toString());
       JWTClaimsSet claims = signed.getJWTClaimsSet();
       boolean whole =
@@ -128,7 +128,7 @@ public record CheckpointLine(String event, String hash, String issuer, String ke
             key.getKeyID(),
             line.path(KEY));
       }
-    } catch (ParseException | JOSEException | JsonProcessingException e) {
+    } catch (ParseException | JOSEException | JacksonException e) {
       throw new IllegalArgumentException("it can't be read", e);
     }
     throw new IllegalArgumentException("the signature is not by the key beside it");

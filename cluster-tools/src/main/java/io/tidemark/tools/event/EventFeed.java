@@ -1,7 +1,5 @@
 package io.tidemark.tools.event;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
 import io.tidemark.http.json.ApiJson;
 import io.tidemark.tools.client.ApiCall;
 import io.tidemark.tools.client.ApiResult;
@@ -9,6 +7,7 @@ import io.tidemark.tools.client.ClientOptions;
 import java.io.IOException;
 import java.util.List;
 import java.util.Objects;
+import tools.jackson.databind.JsonNode;
 
 /** Reads a cluster's events page by page. Not thread-safe. */
 public final class EventFeed {
@@ -55,7 +54,7 @@ public final class EventFeed {
   }
 
   /** Fetches the next page. It is empty if there are no new events, or the wait timed out. */
-  public Page next(boolean wait) throws JsonProcessingException {
+  public Page next(boolean wait) {
     String cursor = query.isNewestFirst() ? "&before=" : "&after=";
     String path = query.addedTo(PATH) + (last.isEmpty() ? "" : cursor + last);
     ApiCall call =
@@ -78,7 +77,7 @@ public final class EventFeed {
       lines = lines.subList(1, lines.size());
     }
     full = lines.size() >= PAGE_MAX;
-    String lastInPage = lines.isEmpty() ? "" : read(lines.getLast()).path("id").asText();
+    String lastInPage = lines.isEmpty() ? "" : read(lines.getLast()).path("id").asString();
     last =
         !response.lastEvent().isEmpty()
             ? response.lastEvent()
@@ -129,7 +128,7 @@ public final class EventFeed {
     return number.matches("[0-9]{1,18}") ? Long.parseLong(number) : 0;
   }
 
-  JsonNode read(String line) throws JsonProcessingException {
+  JsonNode read(String line) {
     return Objects.requireNonNull(ApiJson.MAPPER.readTree(line));
   }
 }

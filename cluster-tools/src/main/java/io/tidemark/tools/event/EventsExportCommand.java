@@ -95,7 +95,7 @@ final class EventsExportCommand implements Callable<Integer> {
                       .formatted(end, gap.isEmpty() ? FeedScope.describe(feed.scope()) : gap));
             }
             for (String line : lines) {
-              String id = feed.read(line).path("id").asText();
+              String id = feed.read(line).path("id").asString();
               long number = EventFeed.numberOf(id);
               if (number > EventFeed.numberOf(end)) {
                 break;

@@ -1,6 +1,5 @@
 package io.tidemark.tools.event;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
 import io.tidemark.http.api.event.Event;
 import io.tidemark.http.json.ApiJson;
 import io.tidemark.server.command.ExitCode;
@@ -53,7 +52,7 @@ final class EventsListCommand implements Callable<Integer> {
   private long limit = Long.MAX_VALUE;
 
   @Override
-  public Integer call() throws JsonProcessingException {
+  public Integer call() {
     if (query.isNewestFirst() && (follow || !after.isEmpty())) {
       throw new ParameterException(
           spec.commandLine(), "--newest can't be combined with --after or --follow");
@@ -84,7 +83,7 @@ final class EventsListCommand implements Callable<Integer> {
     }
   }
 
-  private String text(List<String> lines) throws JsonProcessingException {
+  private String text(List<String> lines) {
     if (lines.isEmpty() || client.output() == ClientOptions.Output.JSON) {
       return String.join("\n", lines);
     }

@@ -1,7 +1,5 @@
 package io.tidemark.tools.event;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
 import io.tidemark.http.json.ApiJson;
 import io.tidemark.http.json.JsonErrors;
 import io.tidemark.server.command.ExitCode;
@@ -21,6 +19,8 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
 
 /** Verifies exported events. */
 @Command(
@@ -77,7 +77,7 @@ final class EventsVerifyCommand implements Callable<Integer> {
               "%s: the signature is by key %s, which is not in %s"
                   .formatted(file, signed.keyId(), keys));
         }
-      } catch (JsonProcessingException e) {
+      } catch (JacksonException e) {
         findings.add("%s is not valid JSON: %s".formatted(keys, JsonErrors.describe(e)));
       } catch (IOException e) {
         findings.add("%s can't be read: %s".formatted(file, e.getMessage()));

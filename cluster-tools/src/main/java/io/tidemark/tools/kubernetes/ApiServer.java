@@ -1,7 +1,5 @@
 package io.tidemark.tools.kubernetes;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.tidemark.http.json.ApiJson;
 import io.tidemark.tools.client.Trust;
 import java.io.IOException;
@@ -15,6 +13,8 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** The Kubernetes API, as seen by a pod's service account in its own namespace. */
 final class ApiServer {
@@ -70,7 +70,7 @@ final class ApiServer {
    * Replaces an object. Returns false, and changes nothing, if it has changed since it was read.
    */
   boolean replace(String resource, JsonNode object) throws IOException, InterruptedException {
-    String name = object.at("/metadata/name").asText();
+    String name = object.at("/metadata/name").asString();
     return send("PUT", path(resource) + "/" + name, object, CONFLICT).statusCode() != CONFLICT;
   }
 

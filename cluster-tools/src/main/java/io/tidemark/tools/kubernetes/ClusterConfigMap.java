@@ -1,9 +1,9 @@
 package io.tidemark.tools.kubernetes;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * The ConfigMap {@code NAME-cluster}, as it was read: what must outlive the volumes and the Helm
@@ -55,7 +55,7 @@ record ClusterConfigMap(Release release, ObjectNode object) {
   }
 
   String get(String key) {
-    return object.path("data").path(key).asText();
+    return object.path("data").path(key).asString();
   }
 
   ClusterConfigMap with(String key, Object value) {

@@ -15,6 +15,7 @@ import java.util.concurrent.TimeUnit;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
+import tools.jackson.core.JacksonException;
 
 /** {@code tidemark kubernetes operate}. */
 @Command(
@@ -77,7 +78,7 @@ final class OperateCommand extends PodCommand {
     while (true) {
       try {
         operator.round(roles);
-      } catch (IOException e) {
+      } catch (IOException | JacksonException e) {
         report(String.valueOf(e.getMessage()));
       }
       if (!announced && operator.hasRecorded()) {

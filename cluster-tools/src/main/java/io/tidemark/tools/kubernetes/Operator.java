@@ -1,7 +1,5 @@
 package io.tidemark.tools.kubernetes;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.tidemark.http.api.access.KeyRequest;
 import io.tidemark.http.api.access.RoleGrant;
 import io.tidemark.http.json.ApiJson;
@@ -18,6 +16,9 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Keeps a cluster as its record describes it. Nothing else in the chart changes the members, so a
@@ -101,19 +102,19 @@ final class Operator {
     for (Endpoint endpoint : endpoints.get()) {
       try {
         JsonNode cluster = call(endpoint, ApiCall.get("/v1/cluster"));
-        String id = cluster.path("cluster_id").asText("");
+        String id = cluster.path("cluster_id").asString("");
         if (!id.isEmpty()) {
           Set<String> ready =
               cluster
                   .path("members")
                   .valueStream()
                   .filter(member -> member.path("ready").asBoolean())
-                  .map(member -> member.path("name").asText())
+                  .map(member -> member.path("name").asString())
                   .collect(Collectors.toSet());
           return new Member(endpoint, id, ready);
         }
         reasons.add(endpoint + " is in no cluster yet");
-      } catch (IOException e) {
+      } catch (IOException | JacksonException e) {
         reasons.add(String.valueOf(e.getMessage()));
       }
     }
@@ -168,7 +169,7 @@ final class Operator {
       return false;
     }
     ObjectNode labels = pod.withObjectProperty("metadata").withObjectProperty("labels");
-    if (labels.path(SERVES_CLIENTS).asText().equals(value)) {
+    if (labels.path(SERVES_CLIENTS).asString().equals(value)) {
       return false;
     }
     labels.put(SERVES_CLIENTS, value);
@@ -200,7 +201,7 @@ final class Operator {
         "api.key",
         call(member.endpoint(), ApiCall.mutation("POST", "/v1/keys", request))
             .path("key")
-            .asText());
+            .asString());
     secret.put(ClusterConfigMap.CLUSTER_ID, clusterId);
     release.save(secret);
   }

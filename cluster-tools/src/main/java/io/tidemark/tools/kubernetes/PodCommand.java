@@ -12,6 +12,7 @@ import java.util.concurrent.Callable;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Spec;
+import tools.jackson.core.JacksonException;
 
 /** A command that runs in a pod, and reports its failure in the pod's log and exit code. */
 abstract class PodCommand implements Callable<Integer> {
@@ -27,7 +28,7 @@ abstract class PodCommand implements Callable<Integer> {
     } catch (UnsafeStepException e) {
       return CommandOutput.fail(
           spec, Failure.of(ExitCode.CONFLICT, String.valueOf(e.getMessage())));
-    } catch (IOException | IllegalArgumentException e) {
+    } catch (IOException | JacksonException | IllegalArgumentException e) {
       return CommandOutput.fail(spec, Failure.of(ExitCode.FAILED, String.valueOf(e.getMessage())));
     }
   }

@@ -1,6 +1,5 @@
 package io.tidemark.tools.kubernetes;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.tidemark.crypto.MasterKey;
 import io.tidemark.node.access.ApiKeyGenerator;
 import java.io.IOException;
@@ -11,6 +10,7 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import tools.jackson.databind.JsonNode;
 
 /** What must happen before Helm changes the pods. Every step is safe to repeat. */
 final class Preparation {

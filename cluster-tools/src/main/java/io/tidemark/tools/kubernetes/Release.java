@@ -1,6 +1,5 @@
 package io.tidemark.tools.kubernetes;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.tidemark.http.json.ApiJson;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -11,6 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import tools.jackson.databind.node.ObjectNode;
 
 /** An installation of the chart: the names of its objects, which the chart's templates share. */
 record Release(ApiServer api, String name) {
@@ -77,13 +77,13 @@ record Release(ApiServer api, String name) {
   /** A Secret whose values are text. */
   record Secret(ObjectNode object) {
     String name() {
-      return object.at("/metadata/name").asText();
+      return object.at("/metadata/name").asString();
     }
 
     /** Returns a value, or an empty string if there is none. */
     String get(String key) {
       return new String(
-          Base64.getDecoder().decode(object.path("data").path(key).asText()),
+          Base64.getDecoder().decode(object.path("data").path(key).asString()),
           StandardCharsets.UTF_8);
     }
 

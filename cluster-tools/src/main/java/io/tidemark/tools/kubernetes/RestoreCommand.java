@@ -1,6 +1,5 @@
 package io.tidemark.tools.kubernetes;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.tidemark.files.DurableFiles;
 import io.tidemark.http.json.ApiJson;
 import io.tidemark.node.config.ApiKeyFile;
@@ -21,6 +20,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import tools.jackson.databind.JsonNode;
 
 /** {@code tidemark kubernetes restore}. */
 @Command(
@@ -173,7 +173,7 @@ final class RestoreCommand extends PodCommand {
       if (neverForced && !report.path("exact").asBoolean()) {
         throw new IOException(
             "the restore can't be exact: %s; repeat it with a bound and restore.oldClusterStopped instead of restore.neverForced"
-                .formatted(report.path("reason").asText()));
+                .formatted(report.path("reason").asString()));
       }
       write(record, Stream.concat(Stream.of(backup), arguments.stream()).toList());
     } finally {
@@ -194,7 +194,7 @@ final class RestoreCommand extends PodCommand {
     String report = capture(new SnapshotCommand(), words);
     Files.move(staging(), dataDir, StandardCopyOption.ATOMIC_MOVE);
     DurableFiles.fsyncParent(dataDir);
-    record.restoredAs(ApiJson.MAPPER.readTree(report).path("cluster_id").asText()).save();
+    record.restoredAs(ApiJson.MAPPER.readTree(report).path("cluster_id").asString()).save();
     print(report);
   }
 

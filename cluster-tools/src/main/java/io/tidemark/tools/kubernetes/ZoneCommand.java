@@ -1,11 +1,11 @@
 package io.tidemark.tools.kubernetes;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
+import tools.jackson.databind.JsonNode;
 
 /** {@code tidemark kubernetes zone}. */
 @Command(
@@ -33,6 +33,6 @@ final class ZoneCommand extends PodCommand {
             .orElseThrow(() -> new IOException("Kubernetes has no node " + node))
             .at("/metadata/labels")
             .path("topology.kubernetes.io/zone");
-    return zone.asText().isEmpty() ? "{}\n" : "zone: %s\n".formatted(zone);
+    return zone.asString().isEmpty() ? "{}\n" : "zone: %s\n".formatted(zone);
   }
 }

@@ -1,6 +1,5 @@
 package io.tidemark.tools.lease;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.tidemark.http.api.lease.WorkerRequest;
 import io.tidemark.tools.client.ApiCall;
 import io.tidemark.tools.client.ClientOptions;
@@ -14,6 +13,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Leases a worker number for a generator outside the cluster. */
 @Command(

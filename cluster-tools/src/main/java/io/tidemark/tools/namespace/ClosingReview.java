@@ -1,6 +1,5 @@
 package io.tidemark.tools.namespace;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.tidemark.http.api.register.Gap;
 import io.tidemark.http.api.register.GapReport;
 import io.tidemark.http.api.transaction.TransactionPage;
@@ -14,6 +13,7 @@ import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.node.ObjectNode;
 
 /** What to look at before closing the books: unexplained numbers and open transactions. */
 final class ClosingReview {

@@ -1,6 +1,5 @@
 package io.tidemark.tools.namespace;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
 import io.tidemark.http.api.register.Gap;
 import io.tidemark.http.api.register.GapReport;
 import io.tidemark.http.csv.CsvTable;
@@ -80,7 +79,7 @@ public final class GapsCommand implements Callable<Integer> {
   private boolean csv;
 
   @Override
-  public Integer call() throws JsonProcessingException {
+  public Integer call() {
     if (name == null) {
       throw new ParameterException(spec.commandLine(), "Missing required parameter: 'NAME'");
     }

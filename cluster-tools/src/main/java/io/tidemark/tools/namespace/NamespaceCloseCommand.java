@@ -1,8 +1,5 @@
 package io.tidemark.tools.namespace;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.tidemark.core.namespace.Closing;
 import io.tidemark.http.json.ApiJson;
 import io.tidemark.server.command.ExitCode;
@@ -20,6 +17,8 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Closes a namespace's books up to a date. */
 @Command(
@@ -60,7 +59,7 @@ final class NamespaceCloseCommand implements Callable<Integer> {
   record Change(String closedThrough) {}
 
   @Override
-  public Integer call() throws JsonProcessingException {
+  public Integer call() {
     if (Closing.parse(through).isEmpty()) {
       throw new ParameterException(
           spec.commandLine(), "--through must be a past date, such as 2025-12-31");
@@ -72,7 +71,7 @@ final class NamespaceCloseCommand implements Callable<Integer> {
     }
     JsonNode rule = ApiJson.MAPPER.readTree(found.text());
     ClosingReview review = new ClosingReview(client, name, through);
-    ApiResult failure = review.read(rule.path("kind").asText().equals("sequence"));
+    ApiResult failure = review.read(rule.path("kind").asString().equals("sequence"));
     if (failure != null) {
       return CommandOutput.print(spec, failure);
     }
@@ -80,7 +79,7 @@ final class NamespaceCloseCommand implements Callable<Integer> {
     Change change = new Change(through);
     result = client.call(ApiCall.idempotent("POST", path + "/preview", change));
     if (!dryRun && result instanceof ApiResult.Response checked && checked.succeeded()) {
-      if (!confirm(rule.path("closed_through").asText())) {
+      if (!confirm(rule.path("closed_through").asString())) {
         return ExitCode.FAILED.code();
       }
       // Otherwise this could reopen days that someone else has closed in the meantime.
@@ -117,7 +116,7 @@ final class NamespaceCloseCommand implements Callable<Integer> {
             .createObjectNode()
             .put("name", name)
             .put("closed_through", through)
-            .put("previous", rule.path("closed_through").textValue())
+            .put("previous", rule.path("closed_through").stringValue(null))
             .put("dry_run", dryRun);
     if (client.output() == ClientOptions.Output.JSON) {
       review.addTo(summary);

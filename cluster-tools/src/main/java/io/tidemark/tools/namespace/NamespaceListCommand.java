@@ -1,6 +1,5 @@
 package io.tidemark.tools.namespace;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
 import io.tidemark.http.api.namespace.Namespace;
 import io.tidemark.http.api.namespace.NamespacePage;
 import io.tidemark.tools.client.ClientOptions;
@@ -40,7 +39,7 @@ final class NamespaceListCommand implements Callable<Integer> {
   private @Nullable String search;
 
   @Override
-  public Integer call() throws JsonProcessingException {
+  public Integer call() {
     return Pages.print(
         spec,
         client,

@@ -1,6 +1,5 @@
 package io.tidemark.tools.namespace;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
 import io.tidemark.http.api.register.PeriodPage;
 import io.tidemark.tools.client.ClientOptions;
 import io.tidemark.tools.output.Pages;
@@ -33,7 +32,7 @@ final class NamespacePeriodsCommand implements Callable<Integer> {
   private @Nullable String series;
 
   @Override
-  public Integer call() throws JsonProcessingException {
+  public Integer call() {
     return Pages.print(
         spec,
         client,

@@ -1,6 +1,5 @@
 package io.tidemark.tools.namespace;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
 import io.tidemark.http.api.namespace.HoldPage;
 import io.tidemark.http.api.namespace.LineEnd;
 import io.tidemark.http.api.namespace.ResumeRequest;
@@ -90,7 +89,7 @@ final class NamespaceResumeCommand implements Callable<Integer> {
   private boolean dryRun;
 
   @Override
-  public Integer call() throws JsonProcessingException {
+  public Integer call() {
     if (skipBound || name.contains("*") || name.contains("/")) {
       if (list || !after.isEmpty()) {
         throw new ParameterException(
@@ -138,7 +137,7 @@ final class NamespaceResumeCommand implements Callable<Integer> {
         client.call(ApiCall.mutation("POST", path(), new ResumeRequest(after, null))));
   }
 
-  private int list() throws JsonProcessingException {
+  private int list() {
     if (!after.isEmpty()) {
       throw new ParameterException(spec.commandLine(), "give --list or --after, not both");
     }

@@ -1,6 +1,5 @@
 package io.tidemark.tools.namespace;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
 import io.tidemark.http.api.register.SeriesPage;
 import io.tidemark.tools.client.ClientOptions;
 import io.tidemark.tools.output.Pages;
@@ -25,7 +24,7 @@ final class NamespaceSeriesCommand implements Callable<Integer> {
   private String name = "";
 
   @Override
-  public Integer call() throws JsonProcessingException {
+  public Integer call() {
     return Pages.print(
         spec,
         client,

@@ -1,6 +1,5 @@
 package io.tidemark.tools.namespace;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
 import io.tidemark.http.api.namespace.ResumeMatchingRequest;
 import io.tidemark.http.api.namespace.ResumedMatching;
 import io.tidemark.server.command.ExitCode;
@@ -32,7 +31,7 @@ record PatternResume(
         .formatted(namespaces);
   }
 
-  int run(boolean dryRun) throws JsonProcessingException {
+  int run(boolean dryRun) {
     ApiResult result = call(true);
     if (!(result instanceof ApiResult.Response checked) || !checked.succeeded()) {
       return CommandOutput.print(spec, result);
@@ -47,7 +46,7 @@ record PatternResume(
         : ExitCode.FAILED.code();
   }
 
-  private ApiResult call(boolean dryRun) throws JsonProcessingException {
+  private ApiResult call(boolean dryRun) {
     return client.call(
         ApiCall.idempotent("POST", PATH, new ResumeMatchingRequest(pattern, skipBound, dryRun)));
   }

@@ -1,12 +1,12 @@
 package io.tidemark.tools.namespace;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.tidemark.http.json.ApiJson;
 import io.tidemark.http.json.JsonErrors;
 import java.util.List;
 import java.util.stream.Stream;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Parses rule fields from arguments of the form {@code field=text} or {@code field:=json}. */
 final class RuleFields {
@@ -35,7 +35,7 @@ final class RuleFields {
       if (json) {
         try {
           rule.set(field, ApiJson.MAPPER.readTree(value));
-        } catch (JsonProcessingException e) {
+        } catch (JacksonException e) {
           throw new IllegalArgumentException(
               "the value of %s is not JSON: %s; for a string write %s=TEXT"
                   .formatted(field, JsonErrors.describe(e), field),

@@ -1,7 +1,5 @@
 package io.tidemark.tools.output;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
 import io.tidemark.http.json.ApiJson;
 import io.tidemark.server.command.ExitCode;
 import io.tidemark.tools.client.ApiResult;
@@ -9,6 +7,8 @@ import io.tidemark.tools.client.ClientOptions;
 import java.io.PrintWriter;
 import java.util.List;
 import picocli.CommandLine.Model.CommandSpec;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
 
 /** Prints a JSON object response, one line per field. */
 public final class Fields {
@@ -39,7 +39,7 @@ public final class Fields {
     if (result instanceof ApiResult.Response response && response.succeeded()) {
       PrintWriter err = spec.commandLine().getErr();
       for (JsonNode warning : json(response).path("warnings")) {
-        err.println("warning: " + warning.asText());
+        err.println("warning: " + warning.asString());
       }
       err.flush();
     }
@@ -56,17 +56,17 @@ public final class Fields {
   private static JsonNode json(ApiResult.Response response) {
     try {
       return ApiJson.MAPPER.readTree(response.text());
-    } catch (JsonProcessingException e) {
+    } catch (JacksonException e) {
       throw new IllegalStateException(
           "the response of %s is not JSON".formatted(response.endpoint()), e);
     }
   }
 
   private static String text(JsonNode value) {
-    boolean nothing = value.isNull() || (value.isTextual() && value.asText().isEmpty());
+    boolean nothing = value.isNull() || (value.isString() && value.asString().isEmpty());
     if (nothing) {
       return Columns.NOTHING;
     }
-    return value.isValueNode() ? value.asText() : value.toString();
+    return value.isValueNode() ? value.asString() : value.toString();
   }
 }

@@ -1,9 +1,5 @@
 package io.tidemark.tools.output;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.tidemark.http.api.Page;
 import io.tidemark.http.json.ApiJson;
 import io.tidemark.server.command.ExitCode;
@@ -17,6 +13,9 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Model.CommandSpec;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Fetches and prints a paginated list. */
 public final class Pages {
@@ -35,8 +34,7 @@ public final class Pages {
       String path,
       Class<P> type,
       List<String> header,
-      Function<T, List<String>> row)
-      throws JsonProcessingException {
+      Function<T, List<String>> row) {
     return print(spec, client, path, type, header, row, _ -> "");
   }
 
@@ -53,8 +51,7 @@ public final class Pages {
       Class<P> type,
       List<String> header,
       Function<T, List<String>> row,
-      Function<P, String> summary)
-      throws JsonProcessingException {
+      Function<P, String> summary) {
     String itemsField =
         Stream.of(type.getRecordComponents())
             .filter(component -> component.getType() == List.class)
@@ -104,7 +101,7 @@ public final class Pages {
   }
 
   private static JsonNode whole(JsonNode page, String name, ArrayNode items) {
-    ObjectNode whole = page.deepCopy();
+    ObjectNode whole = page.deepCopy().asObject();
     whole.remove("next_page_token");
     return whole.set(name, items);
   }

@@ -1,8 +1,7 @@
 package io.tidemark.tools.ship;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
 import io.tidemark.http.json.ApiJson;
+import tools.jackson.databind.JsonNode;
 
 /**
  * A node's notice that a page doesn't directly follow the cursor.
@@ -13,10 +12,10 @@ import io.tidemark.http.json.ApiJson;
  */
 record Gap(boolean lost, String common, String lineage) {
 
-  static Gap of(String line) throws JsonProcessingException {
+  static Gap of(String line) {
     JsonNode notice = ApiJson.MAPPER.readTree(line);
     boolean lost = notice.has("lost");
     JsonNode fields = notice.path(lost ? "lost" : "forked");
-    return new Gap(lost, fields.path("common").asText(), fields.path("lineage").asText());
+    return new Gap(lost, fields.path("common").asString(), fields.path("lineage").asString());
   }
 }

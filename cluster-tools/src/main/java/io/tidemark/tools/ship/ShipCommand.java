@@ -1,6 +1,5 @@
 package io.tidemark.tools.ship;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
 import io.tidemark.node.config.HostPort;
 import io.tidemark.server.command.ExitCode;
 import io.tidemark.tools.client.ClientOptions;
@@ -25,6 +24,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
+import tools.jackson.core.JacksonException;
 
 /** Streams events to an external store. */
 @Command(
@@ -141,7 +141,7 @@ public final class ShipCommand implements Callable<Integer> {
           }
         } catch (ShippingRefusedException e) {
           return fail(String.valueOf(e.getMessage()));
-        } catch (IOException e) {
+        } catch (IOException | JacksonException e) {
           if (once) {
             return fail(String.valueOf(e.getMessage()));
           }
@@ -245,7 +245,7 @@ public final class ShipCommand implements Callable<Integer> {
     }
   }
 
-  private static List<ShippedEvent> events(List<String> lines) throws JsonProcessingException {
+  private static List<ShippedEvent> events(List<String> lines) {
     List<ShippedEvent> events = new ArrayList<>();
     for (String line : lines) {
       events.add(ShippedEvent.of(line));

@@ -1,8 +1,7 @@
 package io.tidemark.tools.ship;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
 import io.tidemark.http.json.ApiJson;
+import tools.jackson.databind.JsonNode;
 
 /**
  * An event being shipped.
@@ -18,9 +17,10 @@ public record ShippedEvent(String id, String time, JsonNode fields, String line)
   private static final int DAY_LENGTH = "2026-12-22".length();
 
   /** Parses an event line. */
-  public static ShippedEvent of(String line) throws JsonProcessingException {
+  public static ShippedEvent of(String line) {
     JsonNode fields = ApiJson.MAPPER.readTree(line);
-    return new ShippedEvent(fields.path("id").asText(), fields.path("time").asText(), fields, line);
+    return new ShippedEvent(
+        fields.path("id").asString(), fields.path("time").asString(), fields, line);
   }
 
   /** Returns the event's date in UTC. */
@@ -30,6 +30,6 @@ public record ShippedEvent(String id, String time, JsonNode fields, String line)
 
   /** Returns a field as text, or an empty string if it is missing. */
   public String text(String field) {
-    return fields.path(field).asText("");
+    return fields.path(field).asString("");
   }
 }

@@ -1,6 +1,5 @@
 package io.tidemark.tools.snapshot;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.tidemark.access.ApiKeyText;
 import io.tidemark.core.access.RootKey;
 import io.tidemark.core.namespace.NamespacePattern;
@@ -11,6 +10,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * The part of a restore's output that describes its bounds and their effects.

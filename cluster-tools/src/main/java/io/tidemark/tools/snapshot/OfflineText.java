@@ -1,7 +1,5 @@
 package io.tidemark.tools.snapshot;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.tidemark.node.operate.offline.OfflineBackup;
 import io.tidemark.node.operate.offline.UnconfirmedDocuments;
 import io.tidemark.tools.output.Columns;
@@ -10,6 +8,8 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Formats the result of {@code snapshot save --data-dir}. */
 record OfflineText(Path file, OfflineBackup.Report report) {

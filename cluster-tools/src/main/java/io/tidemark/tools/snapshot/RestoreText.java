@@ -1,6 +1,5 @@
 package io.tidemark.tools.snapshot;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.tidemark.core.archive.ArchiveRecord;
 import io.tidemark.core.value.NodeName;
 import io.tidemark.http.json.ApiJson;
@@ -12,6 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * The output of a restore: what it did, and the next steps.

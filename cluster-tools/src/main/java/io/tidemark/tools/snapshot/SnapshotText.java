@@ -1,6 +1,5 @@
 package io.tidemark.tools.snapshot;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.tidemark.http.json.ApiJson;
 import io.tidemark.snapshot.SnapshotContent;
 import io.tidemark.tools.output.Columns;
@@ -11,6 +10,7 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Formats a backup's metadata as a table or JSON. */
 final class SnapshotText {

@@ -1,6 +1,5 @@
 package io.tidemark.tools.tenant;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
 import io.tidemark.http.api.access.Tenant;
 import io.tidemark.http.api.access.TenantList;
 import io.tidemark.http.api.access.TenantQuotas;
@@ -49,7 +48,7 @@ final class TenantListCommand implements Callable<Integer> {
   private @Nullable String search;
 
   @Override
-  public Integer call() throws JsonProcessingException {
+  public Integer call() {
     String path = Pages.withParameter(TenantPath.ALL + "?page_size=1000", "search", search);
     path = Pages.withParameter(path, "state", state == null ? null : ApiNames.of(state));
     return Pages.print(spec, client, path, TenantList.class, HEADER, this::row);

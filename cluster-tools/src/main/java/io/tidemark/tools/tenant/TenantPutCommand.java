@@ -1,6 +1,5 @@
 package io.tidemark.tools.tenant;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.tidemark.http.api.access.TenantQuotas;
 import io.tidemark.http.api.access.TenantRequest;
 import io.tidemark.tools.client.ApiCall;
@@ -17,6 +16,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Creates a tenant, or changes its limits. */
 @Command(

@@ -1,7 +1,5 @@
 package io.tidemark.tools.tenant;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
 import io.tidemark.http.json.ApiJson;
 import io.tidemark.server.command.ExitCode;
 import io.tidemark.tools.client.ApiCall;
@@ -18,6 +16,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
+import tools.jackson.databind.JsonNode;
 
 /** Makes a deleted tenant active again, and says how to get its namespaces back. */
 @Command(
@@ -40,7 +39,7 @@ final class TenantUndeleteCommand implements Callable<Integer> {
   private String name = "";
 
   @Override
-  public Integer call() throws JsonProcessingException {
+  public Integer call() {
     ApiResult result =
         client.call(ApiCall.idempotent("POST", TenantPath.of(name) + "/undelete", null));
     if (!(result instanceof ApiResult.Response response) || !response.succeeded()) {
@@ -66,7 +65,7 @@ final class TenantUndeleteCommand implements Callable<Integer> {
   }
 
   private String advice(JsonNode tenant, List<String> commands) {
-    String text = "Tenant %s is %s.\n".formatted(name, tenant.path("state").asText());
+    String text = "Tenant %s is %s.\n".formatted(name, tenant.path("state").asString());
     if (tenant.path("keys").asLong() == 0) {
       text += "Create its keys, token issuers and destinations again.\n";
     }
@@ -85,8 +84,8 @@ final class TenantUndeleteCommand implements Callable<Integer> {
       JsonNode value = field.getValue();
       if (!isDefault(field.getKey(), value) && !field.getKey().equals("name")) {
         boolean printable =
-            value.isTextual() && value.asText().chars().noneMatch(Character::isISOControl);
-        words.add(field.getKey() + (printable ? "=" + value.asText() : ":=" + value));
+            value.isString() && value.asString().chars().noneMatch(Character::isISOControl);
+        words.add(field.getKey() + (printable ? "=" + value.asString() : ":=" + value));
       }
     }
     return ShellWords.joined(words);
@@ -95,7 +94,7 @@ final class TenantUndeleteCommand implements Callable<Integer> {
   /** Another empty text, such as a TypeID's prefix, is a value that the rule needs. */
   private static boolean isDefault(String field, JsonNode value) {
     return value.isNull()
-        || (value.isContainerNode() && value.isEmpty())
-        || (field.equals("description") && value.asText().isEmpty());
+        || (value.isContainer() && value.isEmpty())
+        || (field.equals("description") && value.asString().isEmpty());
   }
 }

@@ -1,6 +1,5 @@
 package io.tidemark.tools.tenant;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
 import io.tidemark.access.AccessMode;
 import io.tidemark.access.Permission;
 import io.tidemark.http.api.access.CallerIdentity;
@@ -73,7 +72,7 @@ final class TenantUsageCommand implements Callable<Integer> {
   private boolean csv;
 
   @Override
-  public Integer call() throws JsonProcessingException {
+  public Integer call() {
     String named = name == null ? client.tenant().orElse(null) : name;
     if (named != null) {
       return printOne(named);
@@ -95,7 +94,7 @@ final class TenantUsageCommand implements Callable<Integer> {
     return seesAll ? printAll() : printOne(caller.tenant());
   }
 
-  private int printAll() throws JsonProcessingException {
+  private int printAll() {
     String path = withDays("/v1/usage?limit=200");
     return wantsCsv()
         ? new CsvPages<>(spec, client, path, UsagePage.class, CsvTable.usage(csvOptions.format()))

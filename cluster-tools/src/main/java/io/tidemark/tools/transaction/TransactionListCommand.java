@@ -1,6 +1,5 @@
 package io.tidemark.tools.transaction;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
 import io.tidemark.http.api.transaction.Transaction;
 import io.tidemark.http.api.transaction.TransactionPage;
 import io.tidemark.tools.client.ClientOptions;
@@ -42,7 +41,7 @@ final class TransactionListCommand implements Callable<Integer> {
   private @Nullable String namespace;
 
   @Override
-  public Integer call() throws JsonProcessingException {
+  public Integer call() {
     String path = Pages.withParameter(TransactionCommand.ALL, "state", state);
     path = Pages.withParameter(path, "namespace", namespace);
     return Pages.print(

@@ -1,6 +1,5 @@
 package io.tidemark.tools.transaction;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.tidemark.core.transaction.TransactionState;
 import io.tidemark.http.api.transaction.Transaction;
 import io.tidemark.http.api.transaction.Transaction.ReservedNumbers;
@@ -16,6 +15,7 @@ import io.tidemark.tools.output.Pages;
 import java.util.List;
 import java.util.function.Function;
 import picocli.CommandLine.Model.CommandSpec;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Prints a transaction. The table format has a row for each reservation, below the fields. */
 final class TransactionOutput {

@@ -4,8 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.tidemark.archive.ArchiveKeys;
 import io.tidemark.files.DurableFiles;
 import io.tidemark.files.PrivateFiles;
@@ -22,6 +20,8 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /**
  * Runs the commands on a golden archive, which an encrypted node wrote in sync mode across a
@@ -78,9 +78,12 @@ final class ReplayCommandsTest {
   void aRestoreWithoutThePromiseSaysWhyItNeedsABound() throws IOException {
     JsonNode result = json(run("restore", "--to", file, "--fence-live", "-o", "json"));
     assertFalse(result.get("exact").asBoolean());
-    assertTrue(result.get("reason").asText().contains("--never-forced"));
+    assertTrue(result.get("reason").asString().contains("--never-forced"));
     assertTrue(
-        result.get("next_command").asText().endsWith("--reserved-at-most N --old-cluster-stopped"));
+        result
+            .get("next_command")
+            .asString()
+            .endsWith("--reserved-at-most N --old-cluster-stopped"));
   }
 
   @Test
@@ -96,7 +99,7 @@ final class ReplayCommandsTest {
   void aDrillWritesAPlainBackupAndKeepsAwayFromTheNodesSettings() throws IOException {
     JsonNode result = json(configured("n2", "archive verify --to " + file));
     assertFalse(result.get("exact").asBoolean());
-    assertFalse(result.get("next_command").asText().contains("--config"));
+    assertFalse(result.get("next_command").asString().contains("--config"));
     assertNotFenced();
     String restored = assertNextCommandWorks(result).out();
     assertTrue(restored.contains("does not archive"), restored);
@@ -116,7 +119,7 @@ final class ReplayCommandsTest {
     String exact = "archive restore --fence-live --never-forced";
     JsonNode first = json(configured("n1", exact)).required("restored");
     JsonNode second = json(configured("n2", exact)).required("restored");
-    String next = json(configured("n3", exact + " --to " + file)).get("next_command").asText();
+    String next = json(configured("n3", exact + " --to " + file)).get("next_command").asString();
     JsonNode third = json(configured("n3", "snapshot restore " + file));
 
     assertEquals(first.required("sha256"), second.required("sha256"));
@@ -124,7 +127,7 @@ final class ReplayCommandsTest {
     assertEquals(
         "tidemark snapshot restore %s --config %s".formatted(file, directory.resolve("node.yaml")),
         next);
-    assertEquals(next, third.get("commands").get("n1").asText());
+    assertEquals(next, third.get("commands").get("n1").asString());
   }
 
   @Test
@@ -154,7 +157,7 @@ final class ReplayCommandsTest {
 
   @Test
   void theConfiguredArchiveRefutesALowBoundIfItCanBeRead() throws IOException {
-    Path base = archive.resolve(json(run("verify", "-o", "json")).get("base").asText());
+    Path base = archive.resolve(json(run("verify", "-o", "json")).get("base").asString());
     String restore =
         "snapshot restore " + base + INCARNATIONS + " --old-cluster-stopped --raise-by ";
     assertFails(ExitCode.CONFLICT, "the bound is too low", configured("n1", restore + 0));
@@ -233,7 +236,8 @@ final class ReplayCommandsTest {
     values.put("N", "1");
     values.put("NAME=HOST:PORT,...", "n1=127.0.0.1:7400");
     String command =
-        result.get("next_command").asText() + (result.get("exact").asBoolean() ? "" : INCARNATIONS);
+        result.get("next_command").asString()
+            + (result.get("exact").asBoolean() ? "" : INCARNATIONS);
     Stream<String> words = Stream.of(command.split(" ")).skip(1);
     CommandRun run =
         CommandRun.run(words.map(word -> values.getOrDefault(word, word)).toArray(String[]::new));

@@ -3,13 +3,10 @@ package io.tidemark.tools.bench;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.sun.net.httpserver.HttpServer;
 import io.tidemark.server.FakeNode;
 import io.tidemark.tools.CommandRun;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
@@ -21,6 +18,8 @@ import java.util.function.LongFunction;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /** Measures servers whose faults are known. */
 @Tag("slow")
@@ -80,11 +79,7 @@ final class BenchCommandTest {
   }
 
   private static JsonNode json(CommandRun run) {
-    try {
-      return new JsonMapper().readTree(run.out());
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    return new JsonMapper().readTree(run.out());
   }
 
   @Test
@@ -96,7 +91,7 @@ final class BenchCommandTest {
       JsonNode result = json(run);
       assertTrue(result.path("calls").asLong() > 10, run.out());
       assertEquals(2 * result.path("calls").asLong(), result.path("ids").asLong());
-      assertEquals("closed", result.path("mode").asText());
+      assertEquals("closed", result.path("mode").asString());
       assertTrue(result.path("latency_millis").has("p99_9"), run.out());
     }
   }
@@ -160,7 +155,7 @@ final class BenchCommandTest {
       // Half of the requests were due during the stall, and their median delay is half of it.
       double p75 = result.path("latency_millis").path("p90").asDouble();
       assertTrue(p75 > stallMillis * 0.5, run.out());
-      assertEquals("open", result.path("mode").asText());
+      assertEquals("open", result.path("mode").asString());
     }
   }
 

@@ -7,8 +7,6 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.tidemark.node.cluster.tls.HostNames;
 import io.tidemark.node.config.NodeUri;
 import io.tidemark.node.support.certificate.TlsFiles;
@@ -25,6 +23,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /** Tests the commands that manage a CA and its certificates in a folder. */
 final class CertsCommandsTest {
@@ -85,8 +85,8 @@ final class CertsCommandsTest {
     assertDoesNotThrow(files::read, "the key still fits");
 
     JsonNode shown = new JsonMapper().readTree(run("show", "-o", "json").out());
-    assertEquals("authority", shown.path(0).path("owner").asText());
-    assertEquals("n1", shown.path(1).path("owner").asText());
+    assertEquals("authority", shown.path(0).path("owner").asString());
+    assertEquals("n1", shown.path(1).path("owner").asString());
     assertEquals(364, shown.path(1).path("days_left").asInt());
     assertTrue(run("show").out().startsWith("OWNER"));
   }
@@ -130,7 +130,7 @@ final class CertsCommandsTest {
         List.of("1.3.6.1.5.5.7.3.1"), chain.getFirst().getExtendedKeyUsage(), "serverAuth only");
 
     JsonNode shown = new JsonMapper().readTree(run("show", "-o", "json").out());
-    assertEquals("https-n1", shown.path(2).path("owner").asText());
+    assertEquals("https-n1", shown.path(2).path("owner").asString());
     assertEquals(364, shown.path(2).path("days_left").asInt());
   }
 
@@ -179,7 +179,7 @@ final class CertsCommandsTest {
     assertDoesNotThrow(issuerFiles()::read, "the key still fits");
 
     JsonNode shown = new JsonMapper().readTree(run("show", "-o", "json").out());
-    assertEquals("issuer", shown.path(2).path("owner").asText());
+    assertEquals("issuer", shown.path(2).path("owner").asString());
     assertEquals(364, shown.path(2).path("days_left").asInt());
   }
 

@@ -4,8 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.tidemark.server.FakeNode;
 import io.tidemark.tools.CommandRun;
 import io.tidemark.tools.Modes;
@@ -21,6 +19,8 @@ import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 final class DebugBundleTest {
   private static final String CLUSTER =
@@ -80,9 +80,9 @@ final class DebugBundleTest {
     JsonNode nodes =
         new JsonMapper().readTree(entries.get("tidemark-debug/manifest.json")).path("nodes");
     assertEquals(9, nodes.path(0).path("files").size());
-    assertEquals("n2", nodes.path(1).path("name").asText());
+    assertEquals("n2", nodes.path(1).path("name").asString());
     assertFalse(nodes.path(1).path("reachable").asBoolean());
-    assertFalse(nodes.path(1).path("trouble").asText().isEmpty());
+    assertFalse(nodes.path(1).path("trouble").asString().isEmpty());
   }
 
   @Test

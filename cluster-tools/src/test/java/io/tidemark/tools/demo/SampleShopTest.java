@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.tidemark.core.value.NodeName;
 import io.tidemark.node.config.ClientPorts;
 import io.tidemark.node.config.HostPort;
@@ -36,6 +35,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
+import tools.jackson.databind.JsonNode;
 
 @Tag("slow")
 @Isolated
@@ -97,16 +97,17 @@ final class SampleShopTest {
       JsonNode gaps = root.get("/v1/namespaces/invoices/gaps");
       assertEquals(
           Set.of("cancelled", "not_imported", "voided", "open"),
-          Set.copyOf(gaps.findValuesAsText("cause")));
+          Set.copyOf(gaps.findValuesAsString("cause")));
       patiently()
           .until(
-              () -> root.get("/v1/compensations?transaction=order-9020").findValuesAsText("state"),
+              () ->
+                  root.get("/v1/compensations?transaction=order-9020").findValuesAsString("state"),
               List.of("done", "done")::equals);
       patiently()
           .until(
               () ->
                   root.get("/v1/compensations?transaction=order-9029")
-                      .findValuesAsText("last_status")
+                      .findValuesAsString("last_status")
                       .contains("503"));
 
       Checkout again = new SampleShop(root, webhooks.url()).open(today);
@@ -114,7 +115,7 @@ final class SampleShopTest {
       assertEquals(5, root.get("/v1/keys").path("keys").size());
       assertEquals(
           "CN-" + today.getYear() + "-0001",
-          root.get("/v1/namespaces/invoices/refs/order-9007").at("/corrected_by/0").asText());
+          root.get("/v1/namespaces/invoices/refs/order-9007").at("/corrected_by/0").asString());
       again.invoice(10_000);
       assertTrue(root.canGet("/v1/namespaces/invoices/refs/order-10000"));
     } finally {

@@ -1,7 +1,5 @@
 package io.tidemark.tools.kubernetes;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import io.tidemark.http.json.ApiJson;
@@ -14,6 +12,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** An API server on loopback that stores objects and checks tokens and resource versions. */
 final class FakeApiServer implements AutoCloseable {
@@ -91,7 +91,8 @@ final class FakeApiServer implements AutoCloseable {
   }
 
   private int apply(String method, String path, JsonNode body) {
-    String target = method.equals("POST") ? path + "/" + body.at("/metadata/name").asText() : path;
+    String target =
+        method.equals("POST") ? path + "/" + body.at("/metadata/name").asString() : path;
     ObjectNode old = objects.get(target);
     if (method.equals("POST")) {
       if (old != null) {

@@ -4,8 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.tidemark.core.archive.ArchiveCommand;
 import io.tidemark.core.archive.ArchiveConflict;
 import io.tidemark.core.archive.ArchiveMode;
@@ -38,6 +36,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /** Saves from the data directory of a stopped node. */
 final class OfflineSaveTest {
@@ -62,8 +62,8 @@ final class OfflineSaveTest {
 
     JsonNode saved = saved();
 
-    assertEquals(List.of("order-2"), saved.findValuesAsText("ref"));
-    assertEquals(List.of("2"), saved.findValuesAsText("id"));
+    assertEquals(List.of("order-2"), saved.findValuesAsString("ref"));
+    assertEquals(List.of("2"), saved.findValuesAsString("id"));
     assertEquals(List.of("order-1"), refs(restored()));
     assertTrue(save().out().matches("(?s).*default +invoices +2 +order-2 +-\n"));
   }
@@ -75,10 +75,10 @@ final class OfflineSaveTest {
     LogPosition replaced = node.bind("order-2");
     node.recordTerm(2);
     node.recordCommit("n1", replaced);
-    assertEquals(List.of("order-2"), saved().findValuesAsText("ref"));
+    assertEquals(List.of("order-2"), saved().findValuesAsString("ref"));
 
     node.recordApplied(new LogPosition(2, replaced.index()));
-    assertEquals(List.of("order-1", "order-2"), saved().findValuesAsText("ref"));
+    assertEquals(List.of("order-1", "order-2"), saved().findValuesAsString("ref"));
   }
 
   @Test
@@ -86,13 +86,13 @@ final class OfflineSaveTest {
     node.recordCommit("n1", node.configure(List.of(), THREE));
     node.configure(THREE, List.of("n1"));
     node.bind("order-1");
-    assertEquals(List.of("order-1"), saved().findValuesAsText("ref"));
+    assertEquals(List.of("order-1"), saved().findValuesAsString("ref"));
 
     node.configure(List.of(), List.of("n1"));
     node.bind("order-2");
     node.configure(List.of("n1"), THREE);
     node.bind("order-3");
-    assertEquals(List.of("order-3"), saved().findValuesAsText("ref"));
+    assertEquals(List.of("order-3"), saved().findValuesAsString("ref"));
   }
 
   @Test
@@ -108,8 +108,8 @@ final class OfflineSaveTest {
 
     JsonNode saved = saved();
 
-    assertEquals(List.of("2", "3", "4"), saved.findValuesAsText("id"));
-    assertEquals("tx", saved.at("/unconfirmed/2/transaction").asText());
+    assertEquals(List.of("2", "3", "4"), saved.findValuesAsString("id"));
+    assertEquals("tx", saved.at("/unconfirmed/2/transaction").asString());
   }
 
   @Test

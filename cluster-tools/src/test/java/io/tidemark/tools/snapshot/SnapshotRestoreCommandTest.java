@@ -6,8 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.tidemark.access.AccessKeyId;
 import io.tidemark.access.AccessMode;
 import io.tidemark.access.ApiKeyText;
@@ -82,6 +80,8 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /** How a restore treats API keys, single namespaces and files from the archive. */
 final class SnapshotRestoreCommandTest {
@@ -300,9 +300,9 @@ final class SnapshotRestoreCommandTest {
   @Test
   void allKeysAreRevokedAndEveryNodeGetsTheSameNewRootKey() throws Exception {
     JsonNode first = json(restore(backup(true)));
-    ApiKeyText root = ApiKeyText.parse(first.path("root_key").asText()).orElseThrow();
+    ApiKeyText root = ApiKeyText.parse(first.path("root_key").asString()).orElseThrow();
 
-    String printed = first.path("commands").path("n2").asText();
+    String printed = first.path("commands").path("n2").asString();
     assertFalse(printed.contains(root.reveal()), "the others need the hash only: " + printed);
     List<String> words = new ArrayList<>(ShellLine.words(printed));
     words.replaceAll(word -> word.equals("DIR") ? home.resolve("n2").toString() : word);
@@ -361,11 +361,11 @@ final class SnapshotRestoreCommandTest {
     assertEquals(1, restore(backup).exit());
 
     JsonNode restored = json(restore(backup, "--decrypt-with", key.toString()));
-    String printed = restored.path("commands").path("n2").asText();
+    String printed = restored.path("commands").path("n2").asString();
     assertTrue(printed.contains("--decrypt-with " + key), printed);
     try (MemoryStore state = stateOf("n1")) {
       assertEquals(
-          restored.path("cluster_id").asText(), state.read(view -> view.cluster().clusterId()));
+          restored.path("cluster_id").asString(), state.read(view -> view.cluster().clusterId()));
     }
   }
 
@@ -443,7 +443,7 @@ final class SnapshotRestoreCommandTest {
     assertTrue(run.err().contains("--hold acme/* matches no namespace"), run.err());
 
     List<String> words =
-        new ArrayList<>(ShellLine.words(first.path("commands").path("n2").asText()));
+        new ArrayList<>(ShellLine.words(first.path("commands").path("n2").asString()));
     words.replaceAll(word -> word.equals("DIR") ? home.resolve("n2").toString() : word);
     words.addAll(List.of("-o", "json"));
     JsonNode second = json(CommandRun.run(words.subList(1, words.size()).toArray(String[]::new)));
@@ -509,7 +509,7 @@ final class SnapshotRestoreCommandTest {
     assertEquals(Duration.ofDays(10), assumedEarly(first));
 
     List<String> words =
-        new ArrayList<>(ShellLine.words(first.path("commands").path("n2").asText()));
+        new ArrayList<>(ShellLine.words(first.path("commands").path("n2").asString()));
     words.replaceAll(word -> word.equals("DIR") ? home.resolve("n2").toString() : word);
     words.addAll(List.of("-o", "json"));
     JsonNode second = json(CommandRun.run(words.subList(1, words.size()).toArray(String[]::new)));
@@ -545,8 +545,8 @@ final class SnapshotRestoreCommandTest {
 
   private static Duration assumedEarly(JsonNode restored) {
     return Duration.between(
-        Instant.parse(restored.path("periods_from").asText()),
-        Instant.parse(restored.path("new_namespace_periods_from").asText()));
+        Instant.parse(restored.path("periods_from").asString()),
+        Instant.parse(restored.path("new_namespace_periods_from").asString()));
   }
 
   /** Returns a backup of a cluster with a root key that archives in sync, after a last change. */
@@ -579,8 +579,8 @@ final class SnapshotRestoreCommandTest {
     CommandRun second = restoreWithoutBounds(file, "n2", "--old-cluster-stopped");
 
     assertTrue(first.path("exact").asBoolean());
-    assertTrue(first.path("commands").path("n2").asText().endsWith("n2=127.0.0.1:7401"));
-    assertTrue(second.out().contains(first.required("sha256").asText()), second::toString);
+    assertTrue(first.path("commands").path("n2").asString().endsWith("n2=127.0.0.1:7401"));
+    assertTrue(second.out().contains(first.required("sha256").asString()), second::toString);
     assertTrue(second.out().contains("sync mode, after the fence at segment 9"), second::toString);
     try (MemoryStore state = stateOf("n2")) {
       assertEquals(List.of(OLD_KEY.id()), state.read(AccessRecord::of).roots());

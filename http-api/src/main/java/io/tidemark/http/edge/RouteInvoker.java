@@ -1,6 +1,5 @@
 package io.tidemark.http.edge;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.micronaut.core.annotation.NonBlocking;
 import io.micronaut.core.type.Argument;
 import io.micronaut.http.HttpMethod;
@@ -22,6 +21,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Invokes the resource method that Micronaut's router has matched, and writes its result.

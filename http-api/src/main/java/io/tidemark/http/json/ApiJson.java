@@ -1,17 +1,10 @@
 package io.tidemark.http.json;
 
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.DeserializationContext;
-import com.fasterxml.jackson.databind.DeserializationFeature;
-import com.fasterxml.jackson.databind.JsonDeserializer;
-import com.fasterxml.jackson.databind.PropertyNamingStrategies;
-import com.fasterxml.jackson.databind.json.JsonMapper;
-import com.fasterxml.jackson.databind.module.SimpleModule;
-import com.fasterxml.jackson.databind.ser.std.ToStringSerializer;
-import java.io.IOException;
-import java.time.Instant;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.DeserializationFeature;
+import tools.jackson.databind.PropertyNamingStrategies;
+import tools.jackson.databind.cfg.DateTimeFeature;
+import tools.jackson.databind.json.JsonMapper;
 
 /**
  * Converts the API's records to and from JSON. The server reads requests with {@link RecordBinder}.
@@ -20,24 +13,17 @@ public final class ApiJson {
 
   /** Ignores unknown fields, which a later release may add to a response. */
   public static final JsonMapper MAPPER =
-      JsonMapper.builder()
+      JsonMapper.builderWithJackson2Defaults()
           .propertyNamingStrategy(PropertyNamingStrategies.SNAKE_CASE)
           .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
-          .addModule(
-              new SimpleModule()
-                  .addSerializer(Instant.class, ToStringSerializer.instance)
-                  .addDeserializer(Instant.class, new InstantDeserializer()))
+          .disable(DateTimeFeature.WRITE_DATES_AS_TIMESTAMPS)
           .build();
 
   private ApiJson() {}
 
   /** Returns a record as UTF-8. */
   public static byte[] write(Object record) {
-    try {
-      return MAPPER.writeValueAsBytes(record);
-    } catch (JsonProcessingException e) {
-      throw new IllegalStateException("can't write a " + record.getClass().getName(), e);
-    }
+    return MAPPER.writeValueAsBytes(record);
   }
 
   /** Returns null for empty text, which is how responses represent it. */
@@ -47,13 +33,6 @@ public final class ApiJson {
 
   /** Returns the name in JSON of a record component or parameter. */
   public static String fieldName(String javaName) {
-    return PropertyNamingStrategies.SnakeCaseStrategy.INSTANCE.translate(javaName);
-  }
-
-  private static final class InstantDeserializer extends JsonDeserializer<Instant> {
-    @Override
-    public Instant deserialize(JsonParser json, DeserializationContext context) throws IOException {
-      return Instant.parse(json.getValueAsString());
-    }
+    return PropertyNamingStrategies.SNAKE_CASE.nameForField(null, null, javaName);
   }
 }

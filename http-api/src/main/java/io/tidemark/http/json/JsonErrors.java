@@ -1,8 +1,8 @@
 package io.tidemark.http.json;
 
-import com.fasterxml.jackson.core.JsonLocation;
-import com.fasterxml.jackson.core.JsonProcessingException;
 import java.util.List;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.TokenStreamLocation;
 
 /**
  * Describes a JSON syntax error for the person who wrote the JSON. Jackson's messages name its own
@@ -26,7 +26,7 @@ public final class JsonErrors {
           new Cause("escape", "a string has a control character or an invalid \\ escape"),
           new Cause("colon", "a colon is expected after the field name"),
           new Cause(
-              "field name", "a field name in double quotes is expected, and no trailing comma"),
+              "property name", "a field name in double quotes is expected, and no trailing comma"),
           new Cause("comma", "a comma or a closing bracket is expected"),
           new Cause("value", "a value is expected; strings need double quotes"),
           new Cause("Unrecognized token", "a value is expected; strings need double quotes"));
@@ -34,7 +34,7 @@ public final class JsonErrors {
   private JsonErrors() {}
 
   /** Describes the error, with its position if known. */
-  public static String describe(JsonProcessingException error) {
+  public static String describe(JacksonException error) {
     // An unquoted word of the input must not select the description.
     String message =
         String.valueOf(error.getOriginalMessage()).replaceFirst("(?<=token) '[^']*'", "");
@@ -44,11 +44,11 @@ public final class JsonErrors {
             .map(Cause::description)
             .findFirst()
             .orElse("there is an unexpected character");
-    JsonLocation location = error.getLocation();
+    TokenStreamLocation location = error.getLocation();
     return location == null ? description : "%s (%s)".formatted(description, place(location));
   }
 
-  static String place(JsonLocation location) {
+  static String place(TokenStreamLocation location) {
     return "line %d, column %d".formatted(location.getLineNr(), location.getColumnNr());
   }
 }

@@ -1,12 +1,5 @@
 package io.tidemark.http.json;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonFactoryBuilder;
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.core.JsonToken;
-import com.fasterxml.jackson.core.StreamReadConstraints;
-import com.fasterxml.jackson.core.util.JsonRecyclerPools;
 import io.tidemark.http.json.JsonValue.Bool;
 import io.tidemark.http.json.JsonValue.Field;
 import io.tidemark.http.json.JsonValue.Items;
@@ -14,14 +7,20 @@ import io.tidemark.http.json.JsonValue.Members;
 import io.tidemark.http.json.JsonValue.Null;
 import io.tidemark.http.json.JsonValue.Numeral;
 import io.tidemark.http.json.JsonValue.Text;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.JsonToken;
+import tools.jackson.core.ObjectReadContext;
+import tools.jackson.core.StreamReadConstraints;
+import tools.jackson.core.json.JsonFactory;
+import tools.jackson.core.json.JsonFactoryBuilder;
+import tools.jackson.core.util.JsonRecyclerPools;
 
 /** A strict JSON parser: one value, valid UTF-8, no trailing content, bounded depth. */
 final class JsonParsing {
@@ -35,8 +34,8 @@ final class JsonParsing {
           // The default pool is per thread, but every request has a new virtual thread.
           .recyclerPool(JsonRecyclerPools.sharedConcurrentDequePool())
           // Field names are untrusted input and must not be retained in a global table.
-          .disable(JsonFactory.Feature.CANONICALIZE_FIELD_NAMES)
-          .disable(JsonFactory.Feature.INTERN_FIELD_NAMES)
+          .disable(JsonFactory.Feature.CANONICALIZE_PROPERTY_NAMES)
+          .disable(JsonFactory.Feature.INTERN_PROPERTY_NAMES)
           .streamReadConstraints(StreamReadConstraints.builder().maxNestingDepth(DEPTH_MAX).build())
           .build();
 
@@ -53,7 +52,7 @@ final class JsonParsing {
     if (body.length == 0) {
       return null;
     }
-    try (JsonParser parser = FACTORY.createParser(decoded(body))) {
+    try (JsonParser parser = FACTORY.createParser(ObjectReadContext.empty(), decoded(body))) {
       JsonToken first = parser.nextToken();
       if (first == null) {
         return null;
@@ -65,10 +64,8 @@ final class JsonParsing {
                 .formatted(JsonErrors.place(parser.currentLocation())));
       }
       return value;
-    } catch (JsonProcessingException e) {
+    } catch (JacksonException e) {
       throw new MalformedJsonException("the body is not valid JSON: " + JsonErrors.describe(e));
-    } catch (IOException e) {
-      throw new UncheckedIOException("reading from memory can't fail", e);
     }
   }
 
@@ -86,31 +83,30 @@ final class JsonParsing {
     }
   }
 
-  private static JsonValue value(JsonParser parser, JsonToken token)
-      throws IOException, MalformedJsonException {
+  private static JsonValue value(JsonParser parser, JsonToken token) throws MalformedJsonException {
     return switch (token) {
       case START_OBJECT -> members(parser);
       case START_ARRAY -> items(parser);
       case VALUE_STRING -> new Text(text(parser));
-      case VALUE_NUMBER_INT, VALUE_NUMBER_FLOAT -> new Numeral(parser.getText());
+      case VALUE_NUMBER_INT, VALUE_NUMBER_FLOAT -> new Numeral(parser.getString());
       case VALUE_TRUE -> new Bool(true);
       case VALUE_FALSE -> new Bool(false);
       case VALUE_NULL -> new Null();
-      case END_OBJECT, END_ARRAY, FIELD_NAME, VALUE_EMBEDDED_OBJECT, NOT_AVAILABLE ->
+      case END_OBJECT, END_ARRAY, PROPERTY_NAME, VALUE_EMBEDDED_OBJECT, NOT_AVAILABLE ->
           throw new IllegalStateException("a JSON value can't start with " + token);
     };
   }
 
-  private static Members members(JsonParser parser) throws IOException, MalformedJsonException {
+  private static Members members(JsonParser parser) throws MalformedJsonException {
     List<Field> fields = new ArrayList<>();
-    while (parser.nextToken() == JsonToken.FIELD_NAME) {
+    while (parser.nextToken() == JsonToken.PROPERTY_NAME) {
       String name = text(parser);
       fields.add(new Field(name, value(parser, parser.nextToken())));
     }
     return new Members(fields);
   }
 
-  private static Items items(JsonParser parser) throws IOException, MalformedJsonException {
+  private static Items items(JsonParser parser) throws MalformedJsonException {
     List<JsonValue> values = new ArrayList<>();
     for (JsonToken token = parser.nextToken();
         token != JsonToken.END_ARRAY;
@@ -121,8 +117,8 @@ final class JsonParsing {
   }
 
   /** Returns the current string, rejecting unpaired surrogates (RFC 8259 section 8.2). */
-  private static String text(JsonParser parser) throws IOException, MalformedJsonException {
-    String text = parser.getText();
+  private static String text(JsonParser parser) throws MalformedJsonException {
+    String text = parser.getString();
     for (int i = 0; i < text.length(); i++) {
       if (Character.isSurrogate(text.charAt(i))) {
         if (!Character.isSurrogatePair(

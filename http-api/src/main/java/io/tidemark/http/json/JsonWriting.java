@@ -1,12 +1,11 @@
 package io.tidemark.http.json;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonGenerator;
-import com.fasterxml.jackson.core.util.JsonRecyclerPools;
-import java.io.IOException;
 import java.io.StringWriter;
-import java.io.UncheckedIOException;
 import java.util.List;
+import tools.jackson.core.JsonGenerator;
+import tools.jackson.core.ObjectWriteContext;
+import tools.jackson.core.json.JsonFactory;
+import tools.jackson.core.util.JsonRecyclerPools;
 
 /** Serializes a parsed JSON value. */
 final class JsonWriting {
@@ -19,16 +18,14 @@ final class JsonWriting {
   /** Returns a parsed value as compact JSON. */
   static String text(JsonValue value) {
     StringWriter text = new StringWriter();
-    try (JsonGenerator json = FACTORY.createGenerator(text)) {
+    try (JsonGenerator json = FACTORY.createGenerator(ObjectWriteContext.empty(), text)) {
       write(json, value);
-    } catch (IOException e) {
-      throw new UncheckedIOException("writing to memory can't fail", e);
     }
     return text.toString();
   }
 
   /** The recursion is bounded by the parser's depth limit. */
-  private static void write(JsonGenerator json, JsonValue value) throws IOException {
+  private static void write(JsonGenerator json, JsonValue value) {
     switch (value) {
       case JsonValue.Text(String text) -> json.writeString(text);
       case JsonValue.Numeral(String literal) -> json.writeNumber(literal);
@@ -44,7 +41,7 @@ final class JsonWriting {
       case JsonValue.Members(List<JsonValue.Field> fields) -> {
         json.writeStartObject();
         for (JsonValue.Field field : fields) {
-          json.writeFieldName(field.name());
+          json.writeName(field.name());
           write(json, field.value());
         }
         json.writeEndObject();

@@ -1,7 +1,5 @@
 package io.tidemark.http.json;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.NullNode;
 import io.tidemark.http.json.JsonValue.Field;
 import io.tidemark.http.json.JsonValue.Members;
 import io.tidemark.http.json.JsonValue.Null;
@@ -11,6 +9,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.NullNode;
 
 /**
  * A JSON merge patch (RFC 7396): its fields replace those of an object, {@code null} removes one,
@@ -66,8 +66,8 @@ public final class MergePatch {
   public static Map<String, Object> between(JsonNode from, JsonNode to) {
     Map<String, Object> patch = new TreeMap<>();
     Set<String> names = new HashSet<>();
-    from.fieldNames().forEachRemaining(names::add);
-    to.fieldNames().forEachRemaining(names::add);
+    names.addAll(from.propertyNames());
+    names.addAll(to.propertyNames());
     for (String name : names) {
       JsonNode old = from.has(name) ? from.get(name) : NullNode.instance;
       JsonNode next = to.has(name) ? to.get(name) : NullNode.instance;

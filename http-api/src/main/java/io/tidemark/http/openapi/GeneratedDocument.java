@@ -1,8 +1,5 @@
 package io.tidemark.http.openapi;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.tidemark.http.json.ApiJson;
 import java.io.IOException;
 import java.io.InputStream;
@@ -11,6 +8,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** The OpenAPI document that micronaut-openapi generates from the resources during compilation. */
 final class GeneratedDocument {
@@ -58,7 +58,7 @@ final class GeneratedDocument {
   /** Returns the schema of an operation's request body; a missing node if it has none. */
   JsonNode bodySchema(Operation operation) {
     JsonNode reference = operation.json().path("requestBody").findPath("$ref");
-    return reference.isMissingNode() ? reference : json.at(reference.asText().substring(1));
+    return reference.isMissingNode() ? reference : json.at(reference.asString().substring(1));
   }
 
   /**
@@ -81,8 +81,8 @@ final class GeneratedDocument {
   private static String withRestVariable(String path, JsonNode operation) {
     if (operation.get("parameters") instanceof ArrayNode parameters) {
       for (int i = 0; i < parameters.size(); i++) {
-        String variable = "{" + parameters.get(i).path("name").asText() + "}";
-        if (parameters.get(i).path("in").asText().equals("path") && !path.contains(variable)) {
+        String variable = "{" + parameters.get(i).path("name").asString() + "}";
+        if (parameters.get(i).path("in").asString().equals("path") && !path.contains(variable)) {
           parameters.add(parameters.remove(i)); // Generated clients take arguments in this order.
           return path.contains("//")
               ? path.replace("//", "/" + variable + "/")

@@ -1,9 +1,5 @@
 package io.tidemark.http.openapi;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.micronaut.core.annotation.NonBlocking;
 import io.micronaut.http.HttpStatus;
 import io.micronaut.http.MediaType;
@@ -30,6 +26,10 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Completes the generated OpenAPI document with what all routes share, and with their permissions
@@ -70,7 +70,7 @@ final class OpenApiDocument {
       builder.complete(
           operation,
           Objects.requireNonNull(
-              methods.get(operation.json().path("operationId").asText()), operation.route()));
+              methods.get(operation.json().path("operationId").asString()), operation.route()));
     }
     builder.addComponents(json.withObjectProperty("components"));
     return json;
@@ -79,15 +79,15 @@ final class OpenApiDocument {
   private void complete(Operation operation, Method method) {
     ObjectNode json = operation.json();
     // The generator takes the first sentence of the Javadoc as the summary, and repeats it.
-    String summary = json.path("summary").asText();
-    String details = json.remove(DESCRIPTION).asText().replace(summary, "").strip();
+    String summary = json.path("summary").asString();
+    String details = json.remove(DESCRIPTION).asString().replace(summary, "").strip();
     json.put("summary", summary.replaceFirst("\\.$", ""));
     if (!details.isEmpty()) {
       json.put(DESCRIPTION, details);
     }
     for (JsonNode parameter : json.path("parameters")) {
       ObjectNode schema = ((ObjectNode) parameter.path(SCHEMA)).without("nullable");
-      if (schema.path("type").asText().equals("object")) {
+      if (schema.path("type").asString().equals("object")) {
         schema.put("type", "string"); // The generator has no type for a method's @Parameter.
       }
       Schemas.capitalize(((ObjectNode) parameter).without("explode"));
@@ -111,7 +111,7 @@ final class OpenApiDocument {
     }
     for (Map.Entry<String, JsonNode> entry : responses.properties()) {
       ObjectNode response = (ObjectNode) entry.getValue();
-      if (response.path(DESCRIPTION).asText().matches("|.* response")) {
+      if (response.path(DESCRIPTION).asString().matches("|.* response")) {
         response.put(DESCRIPTION, HttpStatus.valueOf(Integer.parseInt(entry.getKey())).getReason());
       }
       convertContent(response, true);
@@ -137,7 +137,7 @@ final class OpenApiDocument {
   }
 
   private void addIrreversible(ObjectNode response) {
-    String name = response.path(CONTENT).path(ResponseFactory.JSON).at("/schema/$ref").asText();
+    String name = response.path(CONTENT).path(ResponseFactory.JSON).at("/schema/$ref").asString();
     ObjectNode fields =
         Objects.requireNonNull(schemas.used().get(name.replace(Schemas.PREFIX, "")), name)
             .withObjectProperty("properties");
@@ -160,7 +160,7 @@ final class OpenApiDocument {
   private static void describeLines(ObjectNode response) {
     if (response.path(CONTENT).path("application/x-ndjson").get(SCHEMA) instanceof ObjectNode schema
         && schema.has("$ref")) {
-      String name = schema.remove("$ref").asText().replace(Schemas.PREFIX, "");
+      String name = schema.remove("$ref").asString().replace(Schemas.PREFIX, "");
       schema.put("type", "string");
       response.put(DESCRIPTION, "One `%s` per line".formatted(name));
     }
@@ -180,7 +180,7 @@ final class OpenApiDocument {
   /** Generated clients take their types from the first media type. */
   private static void putJsonFirst(ObjectNode content) {
     if (content.has(ResponseFactory.JSON)) {
-      ObjectNode declared = content.deepCopy();
+      ObjectNode declared = content.deepCopy().asObject();
       content.removeAll().set(ResponseFactory.JSON, declared.get(ResponseFactory.JSON));
       content.setAll(declared);
     }

@@ -1,7 +1,5 @@
 package io.tidemark.http.openapi;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.MissingNode;
 import io.tidemark.core.value.FieldFault;
 import io.tidemark.http.edge.QueryCheck;
 import io.tidemark.http.json.ApiJson;
@@ -9,7 +7,6 @@ import io.tidemark.http.json.BooleanText;
 import io.tidemark.http.problem.HttpProblems;
 import io.tidemark.http.problem.ServerLimits;
 import jakarta.inject.Singleton;
-import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -24,6 +21,9 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.MissingNode;
 
 /**
  * Decides which query parameters each route rejects, based on the OpenAPI operations.
@@ -131,7 +131,7 @@ public final class QueryParameters implements QueryCheck {
       if (fields == null) {
         try {
           fields = ApiJson.MAPPER.readTree(body);
-        } catch (IOException e) {
+        } catch (JacksonException e) {
           fields = MissingNode.getInstance();
         }
       }
@@ -200,7 +200,7 @@ public final class QueryParameters implements QueryCheck {
                   .toList()
                   .equals(List.of(true))
               : (known.stream().anyMatch(each -> each.name().equals(DRY_RUN))
-                  && sent.fields().path(DRY_RUN).booleanValue());
+                  && sent.fields().path(DRY_RUN).booleanValue(false));
       return sent.values(name).stream().allMatch(value -> declinesDryRun(typed, value) != isDryRun);
     }
   }
@@ -254,7 +254,7 @@ public final class QueryParameters implements QueryCheck {
     }
 
     private static Names names(GeneratedDocument document, GeneratedDocument.Operation operation) {
-      String tag = operation.json().at("/tags/0").asText();
+      String tag = operation.json().at("/tags/0").asString();
       return new Names(
           operation.route(),
           ISSUING.contains(tag) ? ISSUING_GROUP : tag,
@@ -262,11 +262,11 @@ public final class QueryParameters implements QueryCheck {
               .json()
               .path("parameters")
               .valueStream()
-              .filter(parameter -> parameter.path("in").asText().equals("query"))
+              .filter(parameter -> parameter.path("in").asString().equals("query"))
               .collect(
                   Collectors.toMap(
-                      parameter -> parameter.path("name").asText(),
-                      parameter -> parameter.at("/schema/default").asText(),
+                      parameter -> parameter.path("name").asString(),
+                      parameter -> parameter.at("/schema/default").asString(),
                       (first, _) -> first,
                       LinkedHashMap::new)),
           document

@@ -2,9 +2,9 @@ package io.tidemark.http.openapi;
 
 import static java.util.Objects.requireNonNull;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.Map;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Adjusts the schemas of a namespace's rule, so that generated clients send exactly what their

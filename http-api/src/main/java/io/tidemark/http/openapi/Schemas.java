@@ -2,10 +2,6 @@ package io.tidemark.http.openapi;
 
 import static java.util.Objects.requireNonNull;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.tidemark.access.Role;
 import io.tidemark.http.json.ApiNames;
 import java.util.List;
@@ -15,6 +11,10 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Converts the generated schemas to OpenAPI 3.1, and relaxes them so that generated clients
@@ -51,21 +51,21 @@ final class Schemas {
 
   /** Returns the converted form of a schema, and converts the named schemas that it refers to. */
   ObjectNode convert(JsonNode original, boolean inResponse) {
-    ObjectNode schema = original.deepCopy();
+    ObjectNode schema = original.deepCopy().asObject();
     String target = target(schema);
     schema.remove(List.of("allOf", "oneOf", "nullable", REF));
     if (generated.path(target).has("enum")) {
       List<String> values =
-          original.findValuesAsText(REF).stream().flatMap(this::values).distinct().toList();
+          original.findValuesAsString(REF).stream().flatMap(this::values).distinct().toList();
       values.forEach(schema.putArray(KNOWN_VALUES)::add);
       schema.put(TYPE, "string");
       schema.put(
           DESCRIPTION,
-          schema.path(DESCRIPTION).asText("one of") + ": " + String.join(", ", values));
+          schema.path(DESCRIPTION).asString("one of") + ": " + String.join(", ", values));
     } else if (!target.isEmpty()) {
       schema.remove(TYPE);
       schema.put(REF, PREFIX + name(target, inResponse));
-    } else if (schema.path(TYPE).asText().equals("object")
+    } else if (schema.path(TYPE).asString().equals("object")
         && !schema.has("properties")
         && !schema.has("additionalProperties")) {
       schema.remove(TYPE); // Any JSON value.
@@ -102,13 +102,14 @@ final class Schemas {
     schema.set("enum", values);
     // In Go, the constants of all enums share one scope.
     ArrayNode constants = schema.putArray("x-enum-varnames");
-    values.forEach(value -> constants.add((owner + "_" + value.asText()).toUpperCase(Locale.ROOT)));
+    values.forEach(
+        value -> constants.add((owner + "_" + value.asString()).toUpperCase(Locale.ROOT)));
     converted.put(name, schema);
   }
 
   /** Capitalizes a description, which comes from a Javadoc tag. */
   static void capitalize(ObjectNode described) {
-    String text = described.path(DESCRIPTION).asText();
+    String text = described.path(DESCRIPTION).asString();
     if (!text.isEmpty()) {
       described.put(DESCRIPTION, Character.toUpperCase(text.charAt(0)) + text.substring(1));
     }
@@ -117,7 +118,7 @@ final class Schemas {
   /** Returns the name of the schema that this one refers to; empty if there is none. */
   private static String target(JsonNode schema) {
     return Stream.of("/$ref", "/allOf/0/$ref", "/oneOf/0/$ref")
-        .map(pointer -> schema.at(pointer).asText().replace(PREFIX, ""))
+        .map(pointer -> schema.at(pointer).asString().replace(PREFIX, ""))
         .collect(Collectors.joining());
   }
 
@@ -140,7 +141,7 @@ final class Schemas {
         .path(target)
         .path("enum")
         .valueStream()
-        .map(value -> value.asText().toLowerCase(Locale.ROOT));
+        .map(value -> value.asString().toLowerCase(Locale.ROOT));
   }
 
   private static ObjectNode nullable(ObjectNode schema) {

@@ -1,7 +1,5 @@
 package io.tidemark.http.resource;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
 import io.micronaut.http.MediaType;
 import io.micronaut.http.annotation.Controller;
 import io.micronaut.http.annotation.Get;
@@ -23,12 +21,12 @@ import io.tidemark.layout.CopiedText;
 import io.tidemark.node.operate.search.SearchService;
 import io.tidemark.node.register.event.EventService;
 import io.tidemark.node.service.Admission;
-import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
 
 /** {@code /v1/search}: what a pasted text stands for. */
 @Controller(consumes = MediaType.ALL, produces = MediaType.ALL)
@@ -100,16 +98,12 @@ final class SearchResource {
   private static List<String> principals(List<SearchMatch> matches, List<JsonNode> events) {
     JsonNode all = ApiJson.MAPPER.valueToTree(List.of(matches, events));
     return Stream.of("by", "cancelled_by", "principal")
-        .flatMap(field -> all.findValuesAsText(field).stream())
+        .flatMap(field -> all.findValuesAsString(field).stream())
         .distinct()
         .toList();
   }
 
   private static JsonNode json(EventService.Event event) {
-    try {
-      return ApiJson.MAPPER.readTree(event.line());
-    } catch (JsonProcessingException e) {
-      throw new UncheckedIOException("event %s is not JSON".formatted(event.id()), e);
-    }
+    return ApiJson.MAPPER.readTree(event.line());
   }
 }

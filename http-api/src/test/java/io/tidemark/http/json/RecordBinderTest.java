@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertLinesMatch;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
 import io.swagger.v3.oas.annotations.media.Schema;
 import io.tidemark.http.api.Page;
 import io.tidemark.http.api.transaction.Reason;
@@ -262,7 +261,7 @@ public final class RecordBinderTest {
             .readTree(classes.resolve("META-INF/swagger/openapi.json").toFile())
             .findValues("requestBody")
             .stream()
-            .map(body -> body.findPath("$ref").asText().replaceAll(".*[/.]", ""))
+            .map(body -> body.findPath("$ref").asString().replaceAll(".*[/.]", ""))
             .toList();
     List<Class<?>> records = new ArrayList<>();
     try (Stream<Path> files = Files.walk(classes.resolve("io/tidemark/http/api"))) {
@@ -286,8 +285,7 @@ public final class RecordBinderTest {
 
   @ParameterizedTest
   @MethodSource("requestRecords")
-  void randomJsonIsAcceptedOrRejectedWithoutAnException(Class<?> type)
-      throws JsonProcessingException {
+  void randomJsonIsAcceptedOrRejectedWithoutAnException(Class<?> type) {
     Random random = new Random(39);
     for (int i = 0; i < 500; i++) {
       String json = ApiJson.MAPPER.writeValueAsString(randomValue(random, type));

@@ -40,11 +40,7 @@ final class ReconciliationTest {
       new RegisterAccess() {
         @Override
         public Namespace namespace() {
-          try {
-            return ApiJson.MAPPER.readValue(rule, Namespace.class);
-          } catch (IOException e) {
-            throw new AssertionError(e);
-          }
+          return ApiJson.MAPPER.readValue(rule, Namespace.class);
         }
 
         @Override

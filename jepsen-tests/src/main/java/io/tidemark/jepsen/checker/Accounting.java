@@ -1,6 +1,5 @@
 package io.tidemark.jepsen.checker;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.tidemark.jepsen.history.Operation;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -8,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Checks that every value of a line is accounted for. It uses periodic copies of the registry,
@@ -69,14 +69,14 @@ public final class Accounting implements Checker {
       lastCopyRequestedAt = copyRequestedAt;
       registry(operation.value());
     } else if (operation.f().equals("generate")) {
-      String line = operation.value().path("line").asText();
+      String line = operation.value().path("line").asString();
       if (line.startsWith(PREFIX)) {
         for (JsonNode id : operation.value().path("ids")) {
           issued
               .computeIfAbsent(line, name -> new ArrayList<>())
               .add(
                   new Issued(
-                      Long.parseLong(id.asText()),
+                      Long.parseLong(id.asString()),
                       String.valueOf(operation.node()),
                       operation.index()));
         }
@@ -86,7 +86,7 @@ public final class Accounting implements Checker {
 
   private void registry(JsonNode copy) {
     long applied = copy.path("applied").asLong();
-    String from = copy.path("node").asText();
+    String from = copy.path("node").asString();
     if (applied < appliedOf.getOrDefault(from, 0L)) {
       // Copies are linearizable, whatever happened to the node's disk.
       findings.violation(
@@ -105,8 +105,8 @@ public final class Accounting implements Checker {
   }
 
   private void incarnation(long number, JsonNode reported) {
-    incarnations.put(number, reported.path("node").asText());
-    String process = reported.path("process").asText();
+    incarnations.put(number, reported.path("node").asString());
+    String process = reported.path("process").asString();
     String before = processes.put(number, process);
     if (before != null && !before.equals(process)) {
       findings.violation(

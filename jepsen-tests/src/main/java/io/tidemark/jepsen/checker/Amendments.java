@@ -1,12 +1,12 @@
 package io.tidemark.jepsen.checker;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.NavigableSet;
 import java.util.Set;
 import java.util.TreeSet;
+import tools.jackson.databind.JsonNode;
 
 /** The acknowledged credit notes and explanations of one line, which its final audit must show. */
 final class Amendments {
@@ -28,9 +28,10 @@ final class Amendments {
     Set<Correction> onCreditNotes = new HashSet<>();
     Set<Correction> onOriginals = new HashSet<>();
     for (JsonNode row : audit.path("documents")) {
-      String id = row.path("id").asText();
-      onCreditNotes.add(new Correction(row.path("corrects").asText(), id));
-      row.path("corrected_by").forEach(note -> onOriginals.add(new Correction(id, note.asText())));
+      String id = row.path("id").asString();
+      onCreditNotes.add(new Correction(row.path("corrects").asString(), id));
+      row.path("corrected_by")
+          .forEach(note -> onOriginals.add(new Correction(id, note.asString())));
     }
     List<String> missing = new ArrayList<>();
     for (Correction each : corrections) {
@@ -42,8 +43,8 @@ final class Amendments {
     }
     for (JsonNode gap : audit.path("gaps")) {
       if (LineAudit.isUnexplained(gap)) {
-        long first = LineAudit.valueOf(gap.path("first").asText());
-        long last = LineAudit.valueOf(gap.path("last").asText());
+        long first = LineAudit.valueOf(gap.path("first").asString());
+        long last = LineAudit.valueOf(gap.path("last").asString());
         explained
             .subSet(first, true, last, true)
             .forEach(value -> missing.add("%d has lost its explanation".formatted(value)));

@@ -1,9 +1,9 @@
 package io.tidemark.jepsen.checker;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.tidemark.jepsen.history.Operation;
 import java.util.HashSet;
 import java.util.Set;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Checks what the archive promises besides {@link Durable durability}:
@@ -50,8 +50,8 @@ public final class Archived implements Checker {
   }
 
   private void injected(JsonNode details) {
-    fault = details.path("name").asText();
-    async = details.path(MODE).asText().equals("async");
+    fault = details.path("name").asString();
+    async = details.path(MODE).asString().equals("async");
     if (details.path(BURNED).asLong() > 0) {
       findings.violation(
           "%s: nodes keep burning values, %d in a few seconds"
@@ -86,11 +86,11 @@ public final class Archived implements Checker {
   }
 
   private void audit(JsonNode audit) {
-    String namespace = audit.path("namespace").asText();
+    String namespace = audit.path("namespace").asString();
     // Imports leave unexplained gaps in the other namespaces.
     boolean unexplained =
         namespace.equals(Register.INVOICES) && audit.path("unexplained").asLong() > 0;
-    if (unexplained || audit.path("gaps").findValuesAsText("cause").contains("restored")) {
+    if (unexplained || audit.path("gaps").findValuesAsString("cause").contains("restored")) {
       findings.violation(
           "%s has gaps that no client caused: %s".formatted(namespace, audit.path("gaps")));
     }

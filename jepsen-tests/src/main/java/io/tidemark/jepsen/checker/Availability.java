@@ -1,6 +1,5 @@
 package io.tidemark.jepsen.checker;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.tidemark.jepsen.history.Operation;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -8,6 +7,7 @@ import java.util.Map;
 import java.util.Set;
 import org.HdrHistogram.Histogram;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Checks that a node unaffected by a fault never fails a request for IDs issued from memory.
@@ -62,7 +62,7 @@ public final class Availability implements Checker {
     switch (operation.f()) {
       case "fault" -> {
         faults++;
-        fault = value.path("name").asText();
+        fault = value.path("name").asString();
         demand.fault(operation.nanos());
         recordAffected(value);
       }
@@ -85,7 +85,7 @@ public final class Availability implements Checker {
   /** Marks these nodes as affected, which also excuses their requests in flight. */
   private void recordAffected(JsonNode value) {
     affected.clear();
-    value.path("nodes").forEach(node -> affected.add(node.asText()));
+    value.path("nodes").forEach(node -> affected.add(node.asString()));
     open.replaceAll(
         (process, call) ->
             new PendingRequest(call.operation(), call.excused() || isExcused(call.operation())));
@@ -117,7 +117,7 @@ public final class Availability implements Checker {
   }
 
   private static String lineOf(Operation call) {
-    return call.value().path("line").asText();
+    return call.value().path("line").asString();
   }
 
   private void client(Operation operation) {

@@ -27,7 +27,7 @@ public final class Bounded implements Checker {
   @Override
   public void observe(Operation operation) {
     if (operation.f().equals("wounded") && operation.value().path(STALLS_SNAPSHOT).asBoolean()) {
-      operation.value().path("nodes").forEach(node -> withStalledSnapshot.add(node.asText()));
+      operation.value().path("nodes").forEach(node -> withStalledSnapshot.add(node.asString()));
     }
     if (operation.f().equals("disk") && operation.type() == Operation.Type.OK) {
       long bytes = operation.value().path("bytes").asLong();

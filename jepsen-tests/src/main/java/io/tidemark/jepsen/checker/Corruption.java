@@ -21,7 +21,7 @@ public final class Corruption implements Checker {
   @Override
   public void observe(Operation operation) {
     if (operation.f().equals("hit")) {
-      String type = operation.value().path("type").asText();
+      String type = operation.value().path("type").asString();
       hits.merge(type, 1L, Long::sum);
       noticed.merge(type, operation.value().path("noticed").asBoolean() ? 1L : 0L, Long::sum);
     }

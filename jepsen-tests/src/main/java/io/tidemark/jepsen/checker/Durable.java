@@ -32,9 +32,9 @@ public final class Durable implements Checker {
   @Override
   public void observe(Operation operation) {
     boolean recall = operation.f().equals(RECALL);
-    String receipt = operation.value().path("receipt").asText();
+    String receipt = operation.value().path("receipt").asString();
     if (operation.type() == Operation.Type.OK && (recall || operation.f().equals(SEE))) {
-      shown(operation, receipt, operation.value().path("id").asText());
+      shown(operation, receipt, operation.value().path("id").asString());
       if (recall) {
         recalled.add(receipt);
       }

@@ -1,11 +1,11 @@
 package io.tidemark.jepsen.checker;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.tidemark.jepsen.history.Operation;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Checks that a run with encryption completed a rotation of each key, and that no node has data in
@@ -48,7 +48,7 @@ public final class EncryptionKeyChanges implements Checker {
         }
       }
       case COMPLETED -> {
-        count("completed." + value.path("change").asText(), 1);
+        count("completed." + value.path("change").asString(), 1);
         count("completed_under_load", value.path("under_load").asBoolean() ? 1 : 0);
         count("dropped_keys", value.path("dropped_keys").asLong());
       }

@@ -51,7 +51,7 @@ public final class Exits implements Checker {
     int code = operation.value().path("code").asInt();
     counts.merge(code, 1, Integer::sum);
     boolean damaged = operation.value().path("damaged").asBoolean();
-    String fault = operation.value().path("fault").asText();
+    String fault = operation.value().path("fault").asString();
     byFault.merge(fault, 1, Integer::sum);
     slowestMillis.merge(fault, operation.value().path("after_millis").asLong(), Math::max);
     if (!reasons(fault).contains(code) && !(damaged && isOfDamage(code))) {

@@ -1,12 +1,12 @@
 package io.tidemark.jepsen.checker;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.tidemark.jepsen.history.Operation;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Checks that fencing tokens only increase and that no two holders share one, so that a resource
@@ -58,11 +58,11 @@ public final class Fenced implements Checker {
   }
 
   private Lease leaseOf(Operation operation) {
-    return leases.computeIfAbsent(operation.value().path("lease").asText(), name -> new Lease());
+    return leases.computeIfAbsent(operation.value().path("lease").asString(), name -> new Lease());
   }
 
   private void nemesis(Operation operation) {
-    String fault = operation.value().path("name").asText();
+    String fault = operation.value().path("name").asString();
     boolean clocks = fault.startsWith("clock-");
     timeIsTrue = !clocks || operation.f().equals("recovered");
     if (clocks || REWINDS.contains(fault)) {
@@ -83,19 +83,23 @@ public final class Fenced implements Checker {
     }
     reported++;
     JsonNode value = operation.value();
-    String holder = value.path("holder").asText();
+    String holder = value.path("holder").asString();
     long token = value.path("token").asLong();
     String before = lease.holders.putIfAbsent(token, holder);
     if (before != null && !before.equals(holder)) {
       findings.violation(
           "operation %d: %s and %s have token %d of %s"
-              .formatted(operation.index(), before, holder, token, value.path("lease").asText()));
+              .formatted(operation.index(), before, holder, token, value.path("lease").asString()));
     }
     if (token < request.token()) {
       findings.violation(
           "operation %d: %s got token %d of %s, after %d"
               .formatted(
-                  operation.index(), holder, token, value.path("lease").asText(), request.token()));
+                  operation.index(),
+                  holder,
+                  token,
+                  value.path("lease").asString(),
+                  request.token()));
     }
     checkNoEarlyTakeover(operation, lease, holder, token);
     if (token >= lease.token) {
@@ -141,7 +145,7 @@ public final class Fenced implements Checker {
       return;
     }
     taken++;
-    String writer = operation.value().path("holder").asText();
+    String writer = operation.value().path("holder").asString();
     if (token < lease.written || (token == lease.written && !writer.equals(lease.writer))) {
       findings.violation(
           "operation %d: a write by %s with token %d was accepted after one by %s with %d"

@@ -16,7 +16,7 @@ public final class Harness implements Checker {
   public void observe(Operation operation) {
     begun |= operation.f().equals("begin");
     if (operation.f().equals("broken")) {
-      findings.violation(operation.value().path("why").asText());
+      findings.violation(operation.value().path("why").asString());
     }
   }
 

@@ -1,12 +1,12 @@
 package io.tidemark.jepsen.checker;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Reconciles the register of a gapless line with its gap report. Each value from 1 to the mark must
@@ -38,8 +38,8 @@ public final class LineAudit {
     List<Span> spans = new ArrayList<>();
     Set<Long> cancelled = new TreeSet<>();
     for (JsonNode row : audit.path("documents")) {
-      long value = valueOf(row.path("id").asText());
-      if (row.path("state").asText().equals(CANCELLED)) {
+      long value = valueOf(row.path("id").asString());
+      if (row.path("state").asString().equals(CANCELLED)) {
         cancelled.add(value);
       } else {
         spans.add(new Span(value, value, "issued"));
@@ -53,9 +53,9 @@ public final class LineAudit {
     for (JsonNode gap : audit.path("gaps")) {
       Span span =
           new Span(
-              valueOf(gap.path("first").asText()),
-              valueOf(gap.path("last").asText()),
-              gap.path("cause").asText());
+              valueOf(gap.path("first").asString()),
+              valueOf(gap.path("last").asString()),
+              gap.path("cause").asString());
       spans.add(span);
       long count = span.last() - span.first() + 1;
       compare(gap, "count", count, found);
@@ -86,7 +86,7 @@ public final class LineAudit {
 
   /** Returns whether a gap is one that an import skipped, and still lacks a reason. */
   static boolean isUnexplained(JsonNode gap) {
-    return gap.path("cause").asText().equals("not_imported")
+    return gap.path("cause").asString().equals("not_imported")
         && !gap.path("explained").asBoolean(true);
   }
 

@@ -1,6 +1,5 @@
 package io.tidemark.jepsen.checker;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.tidemark.jepsen.history.Operation;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -9,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Checks that namespace rules are linearizable registers: every later read, on any node, sees an
@@ -51,11 +51,11 @@ public final class Linearizable implements Checker {
         new VersionedRegister.Call(
             invoked.f(),
             request.path("expected").asLong(),
-            request.path("text").asText(),
+            request.path("text").asString(),
             response);
     if (call.isChange() || response != null) {
       registers
-          .computeIfAbsent(request.path("key").asText(), key -> new ArrayList<>())
+          .computeIfAbsent(request.path("key").asString(), key -> new ArrayList<>())
           .add(new WingGong.Interval(call, invoked.index(), returned));
     }
   }

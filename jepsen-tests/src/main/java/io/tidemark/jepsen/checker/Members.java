@@ -1,12 +1,12 @@
 package io.tidemark.jepsen.checker;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.tidemark.jepsen.history.Operation;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Checks that an added node appears in every later member list, on any node, until its removal is
@@ -48,11 +48,11 @@ public final class Members implements Checker {
 
   private void markAffected(JsonNode nodes) {
     affected.clear();
-    nodes.forEach(node -> affected.add(node.asText()));
+    nodes.forEach(node -> affected.add(node.asString()));
   }
 
   private void change(Operation operation, boolean becomes) {
-    name = operation.value().path("name").asText();
+    name = operation.value().path("name").asString();
     // A rejected request had no effect, but the previous state is not tracked.
     in = operation.type() == Operation.Type.OK ? becomes : null;
     state++;
@@ -76,7 +76,7 @@ public final class Members implements Checker {
     compared++;
     boolean listed = false;
     for (JsonNode member : operation.value().path("names")) {
-      listed |= member.asText().equals(name);
+      listed |= member.asString().equals(name);
     }
     if (listed != isIn) {
       findings.violation(

@@ -1,6 +1,5 @@
 package io.tidemark.jepsen.checker;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.tidemark.jepsen.history.Operation;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -10,6 +9,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
 
 /** The monitor's records in a history. Times are milliseconds since its start. */
 public final class Observations {
@@ -89,7 +89,7 @@ public final class Observations {
       for (JsonNode finding : value.path("findings")) {
         clusterWide |=
             !finding.hasNonNull("node")
-                && CLUSTER_WIDE_CHECKS.contains(finding.path("check").asText());
+                && CLUSTER_WIDE_CHECKS.contains(finding.path("check").asString());
       }
       reports.add(new Report(sent, done, checksByNode(value), clusterWide));
     } else if (operation.f().equals(SCRAPE)) {
@@ -105,12 +105,12 @@ public final class Observations {
   public static Map<String, Set<String>> checksByNode(JsonNode response) {
     Map<String, Set<String>> named = new TreeMap<>();
     for (JsonNode finding : response.path("findings")) {
-      String check = finding.path("check").asText();
+      String check = finding.path("check").asString();
       if (finding.hasNonNull("node")
-          && !finding.path("severity").asText().equals("ok")
+          && !finding.path("severity").asString().equals("ok")
           && !ADVISORY_CHECKS.contains(check)
           && !isAboutDiskSpace(finding)) {
-        named.computeIfAbsent(finding.path("node").asText(), _ -> new HashSet<>()).add(check);
+        named.computeIfAbsent(finding.path("node").asString(), _ -> new HashSet<>()).add(check);
       }
     }
     return named;
@@ -118,7 +118,7 @@ public final class Observations {
 
   /** On a test machine with a nearly full disk, such findings name every node all the time. */
   private static boolean isAboutDiskSpace(JsonNode finding) {
-    return finding.path("message").asText().endsWith("% full");
+    return finding.path("message").asString().endsWith("% full");
   }
 
   Set<String> nodes() {

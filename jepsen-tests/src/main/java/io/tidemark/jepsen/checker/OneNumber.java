@@ -1,11 +1,11 @@
 package io.tidemark.jepsen.checker;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.tidemark.jepsen.history.Operation;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Checks that a document has one number, however often and on whichever node it is requested; that
@@ -41,7 +41,7 @@ public final class OneNumber implements Checker {
   }
 
   private void number(Operation operation) {
-    String document = operation.value().path("document").asText();
+    String document = operation.value().path("document").asString();
     if (operation.type() == Operation.Type.INVOKE) {
       long count = operation.value().path("count").asLong();
       if (requestedCounts.putIfAbsent(document, count) == null) {
@@ -81,17 +81,17 @@ public final class OneNumber implements Checker {
     }
     received += ids.size();
     for (JsonNode id : ids) {
-      String owner = owners.putIfAbsent(id.asText(), document);
+      String owner = owners.putIfAbsent(id.asString(), document);
       if (owner != null) {
         findings.violation(
             "operation %d: %s is the number of %s and of %s"
-                .formatted(operation.index(), id.asText(), owner, document));
+                .formatted(operation.index(), id.asString(), owner, document));
       }
     }
   }
 
   private void voidTransaction(Operation operation) {
-    String document = operation.value().path("document").asText();
+    String document = operation.value().path("document").asString();
     if (operation.type() == Operation.Type.OK) {
       voided.add(document);
       if (numbers.containsKey(document)) {

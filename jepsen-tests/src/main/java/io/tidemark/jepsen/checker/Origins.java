@@ -1,7 +1,7 @@
 package io.tidemark.jepsen.checker;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.tidemark.jepsen.history.Operation;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Checks the origin that a node reports for an ID: the range must contain the ID and name the node
@@ -23,7 +23,7 @@ public final class Origins implements Checker {
       return;
     }
     JsonNode response = operation.value();
-    if (!response.path("first").isTextual()) {
+    if (!response.path("first").isString()) {
       forgotten++; // The registry keeps the latest ranges only.
       return;
     }
@@ -33,11 +33,11 @@ public final class Origins implements Checker {
       findings.violation(
           "operation %d: %d is not within %s".formatted(operation.index(), id, response));
     }
-    String issuer = response.path("issued_by").asText();
+    String issuer = response.path("issued_by").asString();
     // An issuer's incarnation is deleted when it stops.
     boolean deleted =
-        !response.path("node").isTextual() && issuer.startsWith(Operation.ISSUER_PREFIX);
-    if (!deleted && !response.path("node").asText().equals(issuer)) {
+        !response.path("node").isString() && issuer.startsWith(Operation.ISSUER_PREFIX);
+    if (!deleted && !response.path("node").asString().equals(issuer)) {
       findings.violation(
           "operation %d: %d was issued by %s, but %s reports %s as its issuer"
               .formatted(operation.index(), id, issuer, operation.node(), response.path("node")));

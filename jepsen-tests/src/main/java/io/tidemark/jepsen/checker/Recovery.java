@@ -51,14 +51,14 @@ public final class Recovery implements Checker {
   private void nemesis(Operation operation) {
     switch (operation.f()) {
       case "wounded" -> {
-        fault = operation.value().path("name").asText();
+        fault = operation.value().path("name").asString();
         // A fault that kills a node during some activity may miss that moment.
-        boolean struck = !operation.value().path("struck").asText().equals("false");
+        boolean struck = !operation.value().path("struck").asString().equals("false");
         (struck ? counts : missed).merge(fault, 1L, Long::sum);
         woundedMillis = operation.millis();
         reserved = false;
         affected.clear();
-        operation.value().path("nodes").forEach(node -> affected.add(node.asText()));
+        operation.value().path("nodes").forEach(node -> affected.add(node.asString()));
         requestTimes.clear();
       }
       case "recovered" -> {
@@ -84,7 +84,7 @@ public final class Recovery implements Checker {
     boolean ok = operation.type() == Operation.Type.OK;
     if (affected.contains(operation.node())) {
       affectedResponses.computeIfAbsent(fault, name -> new long[2])[ok ? 0 : 1]++;
-    } else if (ok && !reserved && operation.value().path("line").asText().startsWith("m-")) {
+    } else if (ok && !reserved && operation.value().path("line").asString().startsWith("m-")) {
       reserved = true;
       reservations
           .computeIfAbsent(fault, name -> new ArrayList<>())

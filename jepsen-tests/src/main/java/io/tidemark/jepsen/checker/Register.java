@@ -1,6 +1,5 @@
 package io.tidemark.jepsen.checker;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.tidemark.jepsen.history.Operation;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -10,6 +9,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Checks the register of documents against the responses. No printed text has two owners, and no
@@ -77,7 +77,7 @@ public final class Register implements Checker {
     JsonNode value = operation.value();
     if (!operation.isOfClient()) {
       if (value.has("held")) {
-        held.add(value.path("held").asText());
+        held.add(value.path("held").asString());
         everHeld.addAll(held);
       }
     } else if (operation.type() == Operation.Type.OK) {
@@ -89,14 +89,14 @@ public final class Register implements Checker {
     } else if (operation.f().equals("cancel")) {
       cancelRequested.add(nameOf(value, "document"));
     } else if (operation.f().equals("backdate")) {
-      closedBefore.putIfAbsent(value.path("ref").asText(), closedThrough);
+      closedBefore.putIfAbsent(value.path("ref").asString(), closedThrough);
     } else if (operation.f().equals("resume")) {
-      held.remove(value.path("namespace").asText());
+      held.remove(value.path("namespace").asString());
     }
   }
 
   private static Name nameOf(JsonNode value, String field) {
-    return new Name(value.path("namespace").asText(INVOICES), value.path(field).asText());
+    return new Name(value.path("namespace").asString(INVOICES), value.path(field).asString());
   }
 
   private Amendments amendmentsOf(JsonNode value) {
@@ -112,24 +112,25 @@ public final class Register implements Checker {
       case "number", "issue", "import", "commit" -> acknowledge(operation);
       case "correct" -> {
         acknowledge(operation);
-        amendmentsOf(value).corrected(value.path("corrects").asText(), value.path("id").asText());
+        amendmentsOf(value)
+            .corrected(value.path("corrects").asString(), value.path("id").asString());
       }
-      case "explain" -> amendmentsOf(value).explained(value.path("id").asText());
+      case "explain" -> amendmentsOf(value).explained(value.path("id").asString());
       case "cancel" -> cancelled.add(nameOf(value, "document"));
-      case "void" -> voided.add(value.path("document").asText());
+      case "void" -> voided.add(value.path("document").asString());
       case "open" -> {
-        if (!generated.add(value.path("id").asText())) {
+        if (!generated.add(value.path("id").asString())) {
           violation(
-              operation, "two transactions got the id %s".formatted(value.path("id").asText()));
+              operation, "two transactions got the id %s".formatted(value.path("id").asString()));
         }
       }
       case "put-books" -> {
-        String day = value.path("closed_through").asText();
+        String day = value.path("closed_through").asString();
         closedThrough = day.compareTo(closedThrough) > 0 ? day : closedThrough;
       }
       case "backdate" -> {
-        String closed = closedBefore.getOrDefault(value.path("ref").asText(), "");
-        if (value.path("date").asText().compareTo(closed) <= 0) {
+        String closed = closedBefore.getOrDefault(value.path("ref").asString(), "");
+        if (value.path("date").asString().compareTo(closed) <= 0) {
           violation(
               operation, "%s got a number in books closed through %s".formatted(value, closed));
         }
@@ -144,7 +145,7 @@ public final class Register implements Checker {
     Name owner = nameOf(value, "document");
     Set<String> ids = new TreeSet<>();
     (value.has("id") ? List.of(value.path("id")) : value.path("ids"))
-        .forEach(id -> ids.add(id.asText()));
+        .forEach(id -> ids.add(id.asString()));
     Name line = nameOf(value, "series");
     unaudited.add(line);
     Document before = acknowledged.putIfAbsent(owner, new Document(line, ids));
@@ -173,7 +174,7 @@ public final class Register implements Checker {
     Map<Name, Set<String>> registered = new HashMap<>();
     for (JsonNode row : audit.path("documents")) {
       listed++;
-      Name id = new Name(line.namespace(), row.path("id").asText());
+      Name id = new Name(line.namespace(), row.path("id").asString());
       Name owner = new Name(line.namespace(), ownerOf(row, id));
       claim(operation, id, owner.text());
       Set<String> ids = registered.computeIfAbsent(owner, _ -> new TreeSet<>());
@@ -181,7 +182,7 @@ public final class Register implements Checker {
         violation(
             operation, "the register lists %s more than once: %s".formatted(owner.text(), ids));
       }
-      checkState(operation, owner, row.path("state").asText());
+      checkState(operation, owner, row.path("state").asString());
     }
     acknowledged.forEach(
         (owner, document) -> {
@@ -196,7 +197,7 @@ public final class Register implements Checker {
     if (audit.has("mark")) {
       List<String> discrepancies = new ArrayList<>(LineAudit.discrepancies(audit));
       if (everHeld.contains(line.namespace())
-          && audit.path("gaps").findValuesAsText("cause").contains("restored")) {
+          && audit.path("gaps").findValuesAsString("cause").contains("restored")) {
         discrepancies.add("a restore skipped values despite the hold");
       }
       discrepancies.forEach(
@@ -206,7 +207,7 @@ public final class Register implements Checker {
 
   private String ownerOf(JsonNode row, Name id) {
     if (row.hasNonNull("ref") || row.hasNonNull("transaction")) {
-      return row.path(row.hasNonNull("ref") ? "ref" : "transaction").asText();
+      return row.path(row.hasNonNull("ref") ? "ref" : "transaction").asString();
     }
     String known = owners.getOrDefault(id, "");
     return known.startsWith(KEYED) ? known : "no owner (%s)".formatted(id.text());

@@ -1,11 +1,11 @@
 package io.tidemark.jepsen.checker;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.tidemark.jepsen.history.Operation;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Checks that a restore produces the same state for every node, in the next epoch. Each line's
@@ -31,12 +31,12 @@ public final class Restored implements Checker {
       return;
     }
     if (operation.f().equals("generate")) {
-      String line = operation.value().path("line").asText();
+      String line = operation.value().path("line").asString();
       if (line.startsWith(PREFIX)) {
         operation
             .value()
             .path("ids")
-            .forEach(id -> largest.merge(line, Long.parseLong(id.asText()), Math::max));
+            .forEach(id -> largest.merge(line, Long.parseLong(id.asString()), Math::max));
       }
     } else if (operation.f().equals("drill")) {
       drills++;
@@ -48,7 +48,7 @@ public final class Restored implements Checker {
     Set<String> hashes = new HashSet<>();
     long epoch = operation.value().path("epoch_before").asLong() + 1;
     for (JsonNode restored : operation.value().path("restored")) {
-      hashes.add(restored.path("hash").asText());
+      hashes.add(restored.path("hash").asString());
       if (restored.path("epoch").asLong() != epoch) {
         findings.violation(
             "operation %d: restored with epoch %s, not %d"

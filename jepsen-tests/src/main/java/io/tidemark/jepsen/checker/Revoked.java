@@ -1,6 +1,5 @@
 package io.tidemark.jepsen.checker;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.tidemark.jepsen.history.Operation;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -8,6 +7,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Checks that a revoked or rotated key, or a deleted namespace, is rejected:
@@ -62,12 +62,12 @@ public final class Revoked implements Checker {
 
   private static String subjectOf(Operation operation) {
     String kind = operation.value().has("key") ? "key" : "namespace";
-    return kind + " " + operation.value().path(kind).asText();
+    return kind + " " + operation.value().path(kind).asString();
   }
 
   private static Set<String> namesIn(JsonNode list) {
     Set<String> names = new HashSet<>();
-    list.forEach(node -> names.add(node.asText()));
+    list.forEach(node -> names.add(node.asString()));
     return names;
   }
 

@@ -1,10 +1,10 @@
 package io.tidemark.jepsen.checker;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.tidemark.jepsen.history.Operation;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.TreeMap;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Checks that a request sent after a value was received returns a larger value, on any node.
@@ -53,7 +53,7 @@ public final class Rising implements Checker {
 
   @Override
   public void observe(Operation operation) {
-    String line = operation.value().path("line").asText("");
+    String line = operation.value().path("line").asString("");
     boolean next = strictly && operation.f().equals(NEXT);
     if (!(next || operation.f().equals(f)) || !line.startsWith(linesPrefix)) {
       return;
@@ -86,7 +86,7 @@ public final class Rising implements Checker {
     Long floor = floors.remove(operation.process());
     long last = Long.MIN_VALUE;
     for (JsonNode id : operation.value().path("ids")) {
-      long value = Long.parseLong(id.asText());
+      long value = Long.parseLong(id.asString());
       if (floor == null || value < floor || (strictly && value == floor)) {
         findings.violation(
             "%d of %s in operation %d of %s, though %d was received before it was requested"

@@ -1,11 +1,11 @@
 package io.tidemark.jepsen.checker;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.tidemark.jepsen.history.Operation;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Checks that nodes at the same applied index have identical state. By the end of the run, all
@@ -30,8 +30,8 @@ public final class SameState implements Checker {
               "%s of epoch %s".formatted(copy.path("applied"), copy.path("epoch")),
               index -> new HashMap<>())
           .merge(
-              copy.path("node").asText(),
-              copy.path("hash").asText(),
+              copy.path("node").asString(),
+              copy.path("hash").asString(),
               (before, now) -> {
                 if (!before.equals(now)) {
                   findings.violation(

@@ -1,6 +1,5 @@
 package io.tidemark.jepsen.checker;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.tidemark.jepsen.checker.Observations.Probe;
 import io.tidemark.jepsen.history.Operation;
 import java.util.ArrayList;
@@ -10,6 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.DoubleStream;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Checks that a node which half works doesn't take the others down. The bounds here hold on a busy
@@ -82,9 +82,9 @@ public final class Sickness implements Checker {
 
     Episode(Operation injected) {
       details = injected.value();
-      name = details.path("name").asText();
+      name = details.path("name").asString();
       from = injected.millis();
-      details.path("nodes").forEach(node -> victims.add(node.asText()));
+      details.path("nodes").forEach(node -> victims.add(node.asString()));
     }
 
     boolean requires(String detail) {
@@ -119,7 +119,7 @@ public final class Sickness implements Checker {
         termIsCurrent = false;
       }
       case Observations.LEADER ->
-          observeLeader(value.path("leader").asText(), value.path("term").asLong());
+          observeLeader(value.path("leader").asString(), value.path("term").asLong());
       default -> {}
     }
   }
@@ -147,7 +147,7 @@ public final class Sickness implements Checker {
           checkUnreadyFirst(episode, node);
           checkResponds(episode, node);
           checkStaysReady(episode, node);
-          if (node.equals(episode.details.path(SERVES_REFS).asText())) {
+          if (node.equals(episode.details.path(SERVES_REFS).asString())) {
             checkServesRefs(episode, node);
           }
         } else {
@@ -179,15 +179,15 @@ public final class Sickness implements Checker {
     if (episode.elected.size() > (episode.requires(LEADER_STAYS) ? 0 : ELECTIONS_MAX)) {
       violation(episode, "leadership moved to " + String.join(", then ", episode.elected));
     }
-    String required = episode.details.path(LEADS).asText();
+    String required = episode.details.path(LEADS).asString();
     if (!required.isEmpty() && !required.equals(episode.lastLeader)) {
       violation(episode, "%s led in the end, and not %s".formatted(episode.lastLeader, required));
     }
   }
 
   private void checkNamed(Episode episode) {
-    String check = episode.details.path(CHECK).asText();
-    String culprit = episode.details.path(CULPRIT).asText();
+    String check = episode.details.path(CHECK).asString();
+    String culprit = episode.details.path(CULPRIT).asString();
     List<String> nodes = culprit.isEmpty() ? episode.victims : List.of(culprit);
     Optional<Observations.Report> first =
         observed

@@ -1,8 +1,8 @@
 package io.tidemark.jepsen.checker;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.tidemark.jepsen.history.Operation;
 import java.util.Locale;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Checks that no ID's timestamp is further ahead of real time than a window allows. The clocks of a
@@ -37,9 +37,9 @@ public final class Stamps implements Checker {
       return;
     }
     long now = beganMillis + operation.nanos() / 1_000_000;
-    String line = operation.value().path("line").asText();
+    String line = operation.value().path("line").asString();
     for (JsonNode id : operation.value().path("ids")) {
-      long stamped = millisOf(line, id.asText());
+      long stamped = millisOf(line, id.asString());
       if (stamped < 0) {
         return; // This line's IDs have no timestamp.
       }
@@ -48,7 +48,8 @@ public final class Stamps implements Checker {
       if (stamped > now + AHEAD_MILLIS_MAX + SLACK_MILLIS) {
         findings.violation(
             "%s of %s in operation %d of %s is stamped %d ms ahead of the true time"
-                .formatted(id.asText(), line, operation.index(), operation.node(), stamped - now));
+                .formatted(
+                    id.asString(), line, operation.index(), operation.node(), stamped - now));
       }
     }
   }

@@ -41,7 +41,7 @@ public final class Undone implements Checker {
   @Override
   public void observe(Operation operation) {
     lastNanos = operation.nanos();
-    String id = operation.value().path("order").asText();
+    String id = operation.value().path("order").asString();
     switch (operation.f()) {
       case "open-order" -> {
         if (operation.type() == Operation.Type.INVOKE) {

@@ -1,11 +1,11 @@
 package io.tidemark.jepsen.checker;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.tidemark.jepsen.history.Operation;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Checks that no ID is received twice in a run, across nodes, restarts and restores, and that each
@@ -40,7 +40,7 @@ public final class Unique implements Checker {
     int count = counts.getOrDefault(operation.process(), -1);
     counts.remove(operation.process());
     if (operation.type() == Operation.Type.OK) {
-      String line = operation.value().path("line").asText();
+      String line = operation.value().path("line").asString();
       int given = operation.value().path("ids").size();
       if (count >= 0 && given != count) {
         findings.violation(
@@ -50,11 +50,11 @@ public final class Unique implements Checker {
       IdTable table = tables.computeIfAbsent(line, name -> new IdTable());
       int index = Math.toIntExact(operation.index());
       for (JsonNode id : operation.value().path("ids")) {
-        int before = table.add(id.asText(), index);
+        int before = table.add(id.asString(), index);
         if (before >= 0) {
           findings.violation(
               "%s of %s in operation %d of %s was issued before, in operation %d"
-                  .formatted(id.asText(), line, index, operation.node(), before));
+                  .formatted(id.asString(), line, index, operation.node(), before));
         }
       }
     }

@@ -1,7 +1,7 @@
 package io.tidemark.jepsen.checker;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
 
 /**
  * The model of a namespace rule: a string with a generation that each change increments, and
@@ -45,7 +45,7 @@ record VersionedRegister(long generation, String text) {
 
   private boolean isSeenBy(JsonNode response) {
     return response.path("generation").asLong() == generation
-        && response.path("text").asText().equals(text);
+        && response.path("text").asString().equals(text);
   }
 
   private @Nullable VersionedRegister changed(String written, @Nullable JsonNode response) {

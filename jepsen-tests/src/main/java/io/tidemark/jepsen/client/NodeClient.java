@@ -1,9 +1,5 @@
 package io.tidemark.jepsen.client;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
-import com.fasterxml.jackson.databind.node.MissingNode;
 import io.tidemark.jepsen.history.Operation;
 import java.io.IOException;
 import java.io.InputStream;
@@ -23,6 +19,10 @@ import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.MissingNode;
 
 /**
  * Sends requests to one node and never retries. A failure is definite only if nothing can have been
@@ -178,16 +178,18 @@ public final class NodeClient {
     if (status / 100 == 2) {
       return new CallResult(Operation.Type.OK, status, body, null);
     }
-    String error = "%d %s".formatted(status, body.path("code").asText(body.toString()));
+    String error = "%d %s".formatted(status, body.path("code").asString(body.toString()));
     Operation.Type conclusion =
-        body.path("outcome").asText().equals("refused") ? Operation.Type.FAIL : Operation.Type.INFO;
+        body.path("outcome").asString().equals("refused")
+            ? Operation.Type.FAIL
+            : Operation.Type.INFO;
     return new CallResult(conclusion, status, body, error);
   }
 
   private static JsonNode json(String body) {
     try {
       return body.isBlank() ? MissingNode.getInstance() : JSON.readTree(body);
-    } catch (JsonProcessingException e) {
+    } catch (JacksonException e) {
       return JSON.getNodeFactory().textNode(body);
     }
   }

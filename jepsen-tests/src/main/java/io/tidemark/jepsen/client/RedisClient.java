@@ -2,14 +2,14 @@ package io.tidemark.jepsen.client;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
-import com.fasterxml.jackson.databind.node.LongNode;
-import com.fasterxml.jackson.databind.node.MissingNode;
 import io.tidemark.jepsen.history.Operation;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
 import java.net.InetSocketAddress;
 import java.net.Socket;
+import tools.jackson.databind.node.LongNode;
+import tools.jackson.databind.node.MissingNode;
 
 /** Sends commands to one node's Redis port, each on a new connection. Never retries. */
 public record RedisClient(String host, int port, ApiKey key) {

@@ -1,6 +1,5 @@
 package io.tidemark.jepsen.db;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.tidemark.archive.ArchiveKeys;
 import io.tidemark.jepsen.os.StoreProxy;
 import java.io.IOException;
@@ -10,6 +9,7 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import tools.jackson.databind.JsonNode;
 
 /** The cluster's archive: a bucket that nodes and commands reach through a faulty proxy. */
 public final class Archive implements AutoCloseable {
@@ -75,7 +75,7 @@ public final class Archive implements AutoCloseable {
 
   /** Changes the mode, without force, unless the cluster is in it. */
   public void enter(String mode) {
-    if (!status().path("mode").asText().equals(mode)) {
+    if (!status().path("mode").asString().equals(mode)) {
       OperatorCommand.start(db, "archive", "set-mode", mode).requireSuccess();
     }
   }

@@ -1,8 +1,5 @@
 package io.tidemark.jepsen.db;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.tidemark.jepsen.client.ApiKey;
 import io.tidemark.jepsen.client.CallResult;
 import io.tidemark.jepsen.client.NodeClient;
@@ -30,6 +27,9 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * The cluster under test. Each node is a process of the packaged distribution on its own host. The
@@ -251,7 +251,7 @@ public final class Db implements AutoCloseable {
    */
   public void enforceAccess() {
     NodeClient client = voters.getFirst().client();
-    String file = client.get("/v1/access/proof").body().path("file").asText();
+    String file = client.get("/v1/access/proof").body().path("file").asString();
     ObjectNode proof = JsonNodeFactory.instance.objectNode();
     try {
       proof.put("proof", Files.readString(Path.of(file)).strip());
@@ -259,7 +259,7 @@ public final class Db implements AutoCloseable {
       throw new UncheckedIOException("cannot read the proof of disk access", e);
     }
     CallResult made = client.post("/v1/access/root-key", proof.toString());
-    key.set(made.body().path("key").asText());
+    key.set(made.body().path("key").asString());
     CallResult enforced = client.put("/v1/access", "{\"mode\":\"enforce\"}", null);
     if (!enforced.isOk()) {
       throw new IllegalStateException(
@@ -337,8 +337,8 @@ public final class Db implements AutoCloseable {
             .filter(Node::isAlive)
             .map(node -> node.client().get("/v1/cluster?consistency=local").body())
             .map(cluster -> cluster.path("leader"))
-            .filter(JsonNode::isTextual)
-            .collect(Collectors.groupingBy(JsonNode::asText, Collectors.counting()));
+            .filter(JsonNode::isString)
+            .collect(Collectors.groupingBy(JsonNode::asString, Collectors.counting()));
     return named.entrySet().stream()
         .max(Map.Entry.comparingByValue(Comparator.naturalOrder()))
         .flatMap(

@@ -1,7 +1,5 @@
 package io.tidemark.jepsen.db;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.tidemark.core.incarnation.IncarnationRecord;
 import io.tidemark.core.line.LineKey;
 import io.tidemark.core.line.LineRecord;
@@ -26,6 +24,8 @@ import io.tidemark.store.MemoryStore;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** A copy of the state, as a file. */
 public final class StateFile {

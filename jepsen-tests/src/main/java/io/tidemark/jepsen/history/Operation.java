@@ -1,7 +1,7 @@
 package io.tidemark.jepsen.history;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
 
 /**
  * One line of a history: an invocation or its completion.

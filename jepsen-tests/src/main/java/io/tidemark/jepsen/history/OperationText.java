@@ -1,12 +1,11 @@
 package io.tidemark.jepsen.history;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.UncheckedIOException;
 import java.util.Locale;
 import java.util.Map;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Operations as lines of JSON, and as lines of EDN as Jepsen writes them. */
 final class OperationText {
@@ -33,20 +32,16 @@ final class OperationText {
    * @throws UncheckedIOException if the line is malformed
    */
   static Operation ofJson(String line) {
-    try {
-      JsonNode read = JSON.readTree(line);
-      return new Operation(
-          read.path("index").asLong(),
-          read.path("time").asLong(),
-          read.path("process").asInt(),
-          Operation.Type.valueOf(read.path("type").asText().toUpperCase(Locale.ROOT)),
-          read.path("f").asText(),
-          read.path("node").isTextual() ? read.path("node").asText() : null,
-          read.path("value"),
-          read.path("error").isTextual() ? read.path("error").asText() : null);
-    } catch (JsonProcessingException e) {
-      throw new UncheckedIOException(e);
-    }
+    JsonNode read = JSON.readTree(line);
+    return new Operation(
+        read.path("index").asLong(),
+        read.path("time").asLong(),
+        read.path("process").asInt(),
+        Operation.Type.valueOf(read.path("type").asString().toUpperCase(Locale.ROOT)),
+        read.path("f").asString(),
+        read.path("node").isString() ? read.path("node").asString() : null,
+        read.path("value"),
+        read.path("error").isString() ? read.path("error").asString() : null);
   }
 
   static String edn(Operation operation) {
@@ -85,10 +80,10 @@ final class OperationText {
         separator = " ";
       }
       to.append(value.isEmpty() ? "[]" : "]");
-    } else if (value.isTextual()) {
-      to.append(quoted(value.asText()));
+    } else if (value.isString()) {
+      to.append(quoted(value.asString()));
     } else {
-      to.append(value.isNull() || value.isMissingNode() ? "nil" : value.asText());
+      to.append(value.isNull() || value.isMissingNode() ? "nil" : value.asString());
     }
   }
 

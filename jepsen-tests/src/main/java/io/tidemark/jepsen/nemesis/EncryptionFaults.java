@@ -1,6 +1,5 @@
 package io.tidemark.jepsen.nemesis;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.tidemark.jepsen.db.Db;
 import io.tidemark.jepsen.db.Node;
 import io.tidemark.jepsen.nemesis.Fault.Injection;
@@ -10,6 +9,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.SplittableRandom;
+import tools.jackson.databind.JsonNode;
 
 /** Faults of an encrypted cluster. */
 final class EncryptionFaults {
@@ -79,8 +79,8 @@ final class EncryptionFaults {
 
   private static String pendingStep(Node node) {
     for (JsonNode member : node.client().get(Db.ENCRYPTION).body().path("nodes")) {
-      if (member.path("name").asText().equals(node.name())) {
-        return member.path("pending").asText("");
+      if (member.path("name").asString().equals(node.name())) {
+        return member.path("pending").asString("");
       }
     }
     return "";

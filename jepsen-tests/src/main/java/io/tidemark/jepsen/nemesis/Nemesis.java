@@ -1,7 +1,5 @@
 package io.tidemark.jepsen.nemesis;
 
-import com.fasterxml.jackson.databind.json.JsonMapper;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.tidemark.jepsen.db.Db;
 import io.tidemark.jepsen.db.Node;
 import io.tidemark.jepsen.db.OperatorCommand;
@@ -14,6 +12,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.stream.Stream;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Injects and heals faults, waits for the cluster to recover, and records the times. Faults never

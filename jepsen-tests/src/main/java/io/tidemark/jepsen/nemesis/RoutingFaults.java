@@ -130,7 +130,7 @@ final class RoutingFaults {
     return node.client()
         .get("/metrics")
         .body()
-        .asText()
+        .asString()
         .lines()
         .filter(line -> line.startsWith(MISMATCHES))
         .mapToDouble(line -> Double.parseDouble(line.substring(line.lastIndexOf(' ') + 1)))

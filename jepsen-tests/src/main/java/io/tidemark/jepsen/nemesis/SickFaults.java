@@ -1,6 +1,5 @@
 package io.tidemark.jepsen.nemesis;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.tidemark.jepsen.checker.Bounded;
 import io.tidemark.jepsen.checker.Sickness;
 import io.tidemark.jepsen.db.Db;
@@ -17,6 +16,7 @@ import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Faults that leave a node half working: a slow or hung disk, a lossy link, or overload. Their

@@ -1,7 +1,5 @@
 package io.tidemark.jepsen.nemesis;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.tidemark.jepsen.checker.Archived;
 import io.tidemark.jepsen.db.Archive;
 import io.tidemark.jepsen.db.Db;
@@ -17,6 +15,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.JsonNodeFactory;
 
 /**
  * Faults of the archive's object store, in both modes. Each first enters its mode, so a run also

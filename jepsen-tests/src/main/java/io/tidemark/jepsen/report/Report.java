@@ -1,7 +1,5 @@
 package io.tidemark.jepsen.report;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -12,6 +10,8 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /** HTML reports: one for each run, and an index. */
 public final class Report {
@@ -49,7 +49,7 @@ public final class Report {
 
   private static String title(JsonNode results) {
     return "%s under %s"
-        .formatted(results.path("workload").asText(), results.path("faults").asText());
+        .formatted(results.path("workload").asString(), results.path("faults").asString());
   }
 
   private static String validity(String word) {
@@ -63,7 +63,7 @@ public final class Report {
         "<p>%s &middot; seed <code>%s</code> &middot; %.0f s &middot; %d faults &middot; %d calls</p>"
             .formatted(
                 validity(results.path("valid").asBoolean() ? "valid" : "invalid"),
-                results.path("seed").asText(),
+                results.path("seed").asString(),
                 spans.seconds(),
                 spans.faults().size(),
                 spans.calls().size()));
@@ -86,8 +86,8 @@ public final class Report {
   }
 
   private static void checker(StringBuilder body, JsonNode checker) {
-    body.append("<tr><td>%s</td><td>".formatted(checker.path("checker").asText()));
-    body.append(validity(checker.path("validity").asText())).append("</td><td>");
+    body.append("<tr><td>%s</td><td>".formatted(checker.path("checker").asString()));
+    body.append(validity(checker.path("validity").asString())).append("</td><td>");
     Map<String, JsonNode> figures = new TreeMap<>();
     checker.path("figures").properties().forEach(f -> figures.put(f.getKey(), f.getValue()));
     List<String> texts = new ArrayList<>();
@@ -105,7 +105,7 @@ public final class Report {
       body.append("<ul class='violations'>");
       checker
           .path("violations")
-          .forEach(v -> body.append("<li>%s</li>".formatted(Page.escaped(v.asText()))));
+          .forEach(v -> body.append("<li>%s</li>".formatted(Page.escaped(v.asString()))));
       body.append("</ul>");
     }
     body.append("</td></tr>");
@@ -125,7 +125,7 @@ public final class Report {
       JsonNode results = JSON.readTree(run.resolve("results.json").toFile());
       long ids = 0;
       for (JsonNode checker : results.path("checkers")) {
-        if (checker.path("checker").asText().equals("unique")) {
+        if (checker.path("checker").asString().equals("unique")) {
           ids = checker.path("figures").path("ids").asLong();
         }
       }
@@ -134,11 +134,11 @@ public final class Report {
               .formatted(
                   run.getFileName(),
                   run.getFileName().toString().substring(0, 15),
-                  results.path("workload").asText(),
-                  results.path("faults").asText(),
+                  results.path("workload").asString(),
+                  results.path("faults").asString(),
                   validity(results.path("valid").asBoolean() ? "valid" : "invalid"),
                   ids,
-                  results.path("seed").asText()));
+                  results.path("seed").asString()));
     }
     Files.writeString(
         store.resolve("index.html"),

@@ -91,13 +91,13 @@ record Spans(List<Call> calls, List<Fault> faults, double seconds) {
       double now = operation.nanos() / 1e9;
       switch (operation.f()) {
         case "fault" -> {
-          name = operation.value().path("name").asText();
+          name = operation.value().path("name").asString();
           start = now;
           healed = now;
         }
         case "wounded" -> {
           List<String> names = new ArrayList<>();
-          operation.value().path("nodes").forEach(node -> names.add(node.asText()));
+          operation.value().path("nodes").forEach(node -> names.add(node.asString()));
           nodes = String.join(" ", names);
         }
         case "healed" -> healed = now;

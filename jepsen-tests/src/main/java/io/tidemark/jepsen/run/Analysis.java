@@ -1,8 +1,5 @@
 package io.tidemark.jepsen.run;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.tidemark.jepsen.checker.Availability;
 import io.tidemark.jepsen.checker.Bounded;
 import io.tidemark.jepsen.checker.Checker;
@@ -22,6 +19,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Runs the checkers on a run, using only the history in its folder. */
 final class Analysis {
@@ -43,10 +43,10 @@ final class Analysis {
 
     private static Subject in(JsonNode results) {
       return new Subject(
-          results.path("workload").asText(),
-          results.path("faults").asText(),
+          results.path("workload").asString(),
+          results.path("faults").asString(),
           results.path("seed").asLong(),
-          results.path("again").asText());
+          results.path("again").asString());
     }
   }
 

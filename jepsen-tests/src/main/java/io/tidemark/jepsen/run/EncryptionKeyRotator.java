@@ -1,8 +1,5 @@
 package io.tidemark.jepsen.run;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.tidemark.jepsen.checker.EncryptionKeyChanges;
 import io.tidemark.jepsen.client.CallResult;
 import io.tidemark.jepsen.client.NodeClient;
@@ -17,6 +14,9 @@ import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * An operator who rotates the data key and the master key in turn, whatever faults are active. Each
@@ -84,7 +84,7 @@ final class EncryptionKeyRotator {
       if (mayEnable && (finishing || history.now() >= enableAtNanos)) {
         request(node.client(), "enable", object());
       }
-    } else if (!lastStatus.path("master_key_id").asText().equals(keys.primaryId())) {
+    } else if (!lastStatus.path("master_key_id").asString().equals(keys.primaryId())) {
       rotate(node.client(), EncryptionKeyChanges.MASTER);
     } else if (lastStatus.path("complete").asBoolean()) {
       noteCompletion(finishing);
@@ -116,7 +116,7 @@ final class EncryptionKeyRotator {
   }
 
   private static String keyIds(JsonNode status) {
-    return status.path("master_key_id").asText() + "/" + status.path("data_key_id").asText();
+    return status.path("master_key_id").asString() + "/" + status.path("data_key_id").asString();
   }
 
   private void rotate(NodeClient client, String key) {
@@ -126,7 +126,7 @@ final class EncryptionKeyRotator {
   private void request(NodeClient client, String action, ObjectNode body) {
     CallResult result = client.post(Db.ENCRYPTION + "/" + action, body.toString());
     if (result.isOk()) {
-      accepted = new Accepted(body.path("key").asText(action), keyIds(result.body()));
+      accepted = new Accepted(body.path("key").asString(action), keyIds(result.body()));
     }
     note(
         EncryptionKeyChanges.REQUESTED,

@@ -1,8 +1,5 @@
 package io.tidemark.jepsen.run;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.tidemark.jepsen.checker.Observations;
 import io.tidemark.jepsen.client.CallResult;
 import io.tidemark.jepsen.client.NodeClient;
@@ -17,6 +14,9 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.function.BooleanSupplier;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Records what a monitoring system would see: whether each node serves, whether it claims to be
@@ -127,7 +127,7 @@ final class Monitor {
     if (result.isOk() || node.isReady()) {
       ObjectNode value = object().put("millis", millisSince(sent)).put("status", result.status());
       for (JsonNode finding : result.body().path("findings")) {
-        if (!finding.path("severity").asText().equals("ok")) {
+        if (!finding.path("severity").asString().equals("ok")) {
           value
               .withArray("findings")
               .add(((ObjectNode) finding).retain("check", "node", "message"));

@@ -1,7 +1,5 @@
 package io.tidemark.jepsen.run;
 
-import com.fasterxml.jackson.databind.json.JsonMapper;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.tidemark.crypto.MasterKeys;
 import io.tidemark.jepsen.db.Node;
 import io.tidemark.jepsen.db.StateFile;
@@ -12,6 +10,8 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Reads the registry from each node's own copy of the state. It is read repeatedly during a run,

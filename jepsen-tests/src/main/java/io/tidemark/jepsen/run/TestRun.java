@@ -1,6 +1,5 @@
 package io.tidemark.jepsen.run;
 
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.tidemark.jepsen.checker.Verdict;
 import io.tidemark.jepsen.client.CallResult;
 import io.tidemark.jepsen.db.Db;
@@ -24,6 +23,7 @@ import java.util.SplittableRandom;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.json.JsonMapper;
 
 /**
  * Executes a test: sets up the cluster, runs clients and faults, reads the final state, and checks

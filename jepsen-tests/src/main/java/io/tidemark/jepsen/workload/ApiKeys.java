@@ -1,7 +1,5 @@
 package io.tidemark.jepsen.workload;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.tidemark.jepsen.checker.Checker;
 import io.tidemark.jepsen.checker.Revoked;
 import io.tidemark.jepsen.checker.Unique;
@@ -10,6 +8,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Clients request IDs with API keys that are continually created, rotated and revoked. They keep
@@ -68,17 +68,17 @@ final class ApiKeys implements Workload {
   }
 
   private synchronized void keep(CallResult reply) {
-    String text = reply.body().path("key").asText();
+    String text = reply.body().path("key").asString();
     if (reply.isOk() && !text.isEmpty()) {
       if (keys.size() >= KEYS_MAX) {
         keys.removeFirst();
       }
-      keys.add(new Held("k" + ++made, reply.body().path("id").asText(), text));
+      keys.add(new Held("k" + ++made, reply.body().path("id").asString(), text));
     }
   }
 
   private static @Nullable JsonNode historyValue(CallResult reply) {
-    return reply.isOk() ? Calls.object().put("id", reply.body().path("id").asText()) : null;
+    return reply.isOk() ? Calls.object().put("id", reply.body().path("id").asString()) : null;
   }
 
   /** Invalidates a secret and records which nodes confirmed that. */

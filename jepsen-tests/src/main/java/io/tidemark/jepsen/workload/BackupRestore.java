@@ -1,6 +1,5 @@
 package io.tidemark.jepsen.workload;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.tidemark.jepsen.checker.Checker;
 import io.tidemark.jepsen.checker.Restored;
 import io.tidemark.jepsen.checker.Unique;
@@ -18,6 +17,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Clients use sequences while an operator repeatedly saves a backup and restores it for each node.

@@ -1,14 +1,14 @@
 package io.tidemark.jepsen.workload;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.tidemark.jepsen.client.CallResult;
 import java.time.LocalDate;
 import java.util.UUID;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Calls that several workloads make. */
 final class Calls {
@@ -81,7 +81,7 @@ final class Calls {
     ObjectNode result = request.deepCopy();
     result.set("in_force_on", reply.body().path("in_force_on"));
     ArrayNode holding = result.putArray("still_holding");
-    reply.body().path("still_holding").forEach(node -> holding.add(node.path("node").asText()));
+    reply.body().path("still_holding").forEach(node -> holding.add(node.path("node").asString()));
     return result;
   }
 
@@ -92,7 +92,7 @@ final class Calls {
   /** Returns the body of a request that ends what an opening began, with its attempt if known. */
   static ObjectNode attemptOf(CallResult opening) {
     return opening.isOk() && opening.body().hasNonNull("attempt")
-        ? object().put("attempt", opening.body().path("attempt").asText())
+        ? object().put("attempt", opening.body().path("attempt").asString())
         : object();
   }
 }

@@ -1,6 +1,5 @@
 package io.tidemark.jepsen.workload;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.tidemark.jepsen.checker.Checker;
 import io.tidemark.jepsen.checker.Revoked;
 import io.tidemark.jepsen.checker.Unique;
@@ -11,6 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * An operator revokes keys and deletes namespaces that every node has cached, and clients keep
@@ -104,7 +104,7 @@ final class Changes implements Workload {
     }
     CallResult key = client.post("/v1/keys", "{\"grants\":[{\"role\":\"issuer\"}]}");
     if (key.isOk()) {
-      keep(new Pair(name, key.body().path("id").asText(), key.body().path("key").asText()));
+      keep(new Pair(name, key.body().path("id").asString(), key.body().path("key").asString()));
     }
   }
 

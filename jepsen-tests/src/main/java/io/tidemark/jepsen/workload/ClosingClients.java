@@ -1,10 +1,10 @@
 package io.tidemark.jepsen.workload;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.tidemark.jepsen.client.CallResult;
 import java.time.LocalDate;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * The part of the {@code documents} workload that closes one day after another, while other clients
@@ -28,7 +28,7 @@ final class ClosingClients {
     if (!stored.isOk()) {
       return;
     }
-    LocalDate closed = LocalDate.parse(stored.body().path("closed_through").asText(FIRST_DAY));
+    LocalDate closed = LocalDate.parse(stored.body().path("closed_through").asString(FIRST_DAY));
     switch (session.random().nextInt(6)) {
       // The condition keeps a delayed request from moving the date back.
       case 0 ->

@@ -1,8 +1,5 @@
 package io.tidemark.jepsen.workload;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.tidemark.jepsen.checker.Checker;
 import io.tidemark.jepsen.checker.OneNumber;
 import io.tidemark.jepsen.checker.Register;
@@ -16,6 +13,9 @@ import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Clients request numbers for documents, by {@code Idempotency-Key}, {@code ref} or transaction.
@@ -203,7 +203,7 @@ final class Documents implements Workload {
     if (ids.isArray()) {
       ids.forEach(recorded::add);
     } else {
-      recorded.add(reply.body().path("id").asText());
+      recorded.add(reply.body().path("id").asString());
     }
     return Calls.object().put("document", name).set("ids", recorded);
   }

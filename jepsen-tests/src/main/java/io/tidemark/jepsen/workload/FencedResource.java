@@ -1,9 +1,9 @@
 package io.tidemark.jepsen.workload;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.tidemark.jepsen.history.Operation;
 import java.util.HashMap;
 import java.util.Map;
+import tools.jackson.databind.node.ObjectNode;
 
 /** A resource protected by a lease. It accepts a write only if it has seen no newer token. */
 final class FencedResource {

@@ -1,7 +1,5 @@
 package io.tidemark.jepsen.workload;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.tidemark.jepsen.checker.Checker;
 import io.tidemark.jepsen.checker.Fenced;
 import io.tidemark.jepsen.checker.Unique;
@@ -13,6 +11,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Lease holders write to a resource that compares fencing tokens, and external generators create
@@ -152,7 +152,7 @@ final class Leases implements Workload {
   }
 
   private static long millis(JsonNode time) {
-    return Instant.parse(time.asText()).toEpochMilli();
+    return Instant.parse(time.asString()).toEpochMilli();
   }
 
   /** Generates IDs without a node. The pool's name is recorded as the line. */

@@ -1,7 +1,5 @@
 package io.tidemark.jepsen.workload;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.tidemark.jepsen.checker.Checker;
 import io.tidemark.jepsen.checker.Members;
 import io.tidemark.jepsen.checker.Rising;
@@ -14,6 +12,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * A node is repeatedly added and removed, while clients of the other nodes request monotonic values
@@ -81,7 +81,7 @@ final class Membership implements Workload {
     ObjectNode value = Calls.object();
     cluster
         .path("members")
-        .forEach(member -> value.withArray("names").add(member.path("name").asText()));
+        .forEach(member -> value.withArray("names").add(member.path("name").asString()));
     return value;
   }
 
@@ -133,7 +133,7 @@ final class Membership implements Workload {
   }
 
   private static boolean isOut(CallResult reply) {
-    return reply.status() == 200 || reply.body().path("code").asText().equals("member_not_found");
+    return reply.status() == 200 || reply.body().path("code").asString().equals("member_not_found");
   }
 
   private static @Nullable JsonNode done(CallResult reply, JsonNode request) {

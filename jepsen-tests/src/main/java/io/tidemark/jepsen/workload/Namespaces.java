@@ -1,7 +1,5 @@
 package io.tidemark.jepsen.workload;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.tidemark.jepsen.checker.Checker;
 import io.tidemark.jepsen.checker.Linearizable;
 import io.tidemark.jepsen.client.CallResult;
@@ -10,6 +8,8 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Uses namespace rules as registers, with reads, writes and compare-and-set on the generation.
@@ -70,7 +70,7 @@ final class Namespaces implements Workload {
         request(key),
         client -> client.get(path(key)),
         reply ->
-            reply.body().path("code").asText().equals("namespace_not_found")
+            reply.body().path("code").asString().equals("namespace_not_found")
                 ? request(key).put("generation", 0).put("text", "")
                 : seen(key, reply));
   }
@@ -89,7 +89,7 @@ final class Namespaces implements Workload {
         request(key).put("expected", expected).put("text", text),
         client -> client.put(path(key), rule(text), expected),
         reply -> {
-          if (reply.body().path("code").asText().equals("precondition_failed")) {
+          if (reply.body().path("code").asString().equals("precondition_failed")) {
             return request(key).put("held", false);
           }
           ObjectNode changed = seen(key, reply);
@@ -106,7 +106,7 @@ final class Namespaces implements Workload {
     lastSeen.put(key, generation);
     return request(key)
         .put("generation", generation)
-        .put("text", body.path("description").asText());
+        .put("text", body.path("description").asString());
   }
 
   @Override

@@ -1,13 +1,13 @@
 package io.tidemark.jepsen.workload;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.tidemark.jepsen.checker.Checker;
 import io.tidemark.jepsen.checker.Undone;
 import io.tidemark.jepsen.client.CallResult;
 import io.tidemark.jepsen.history.Operation;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Orders with external steps that must be compensated on abort. Some are committed, some are

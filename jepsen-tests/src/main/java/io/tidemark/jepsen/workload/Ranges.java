@@ -1,8 +1,5 @@
 package io.tidemark.jepsen.workload;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.tidemark.jepsen.checker.Accounting;
 import io.tidemark.jepsen.checker.Checker;
 import io.tidemark.jepsen.checker.Origins;
@@ -12,6 +9,9 @@ import io.tidemark.jepsen.client.CallResult;
 import java.util.List;
 import java.util.SplittableRandom;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Sequences whose values are all accounted for. Issued values are compared with the registry's
@@ -47,7 +47,7 @@ final class Ranges implements Workload {
     CallResult reply = Calls.generate(session, line, random.nextInt(1, COUNT_MAX + 1));
     JsonNode ids = reply.body().path("ids");
     if (reply.isOk() && random.nextInt(20) == 0) {
-      String id = ids.path(random.nextInt(ids.size())).asText();
+      String id = ids.path(random.nextInt(ids.size())).asString();
       decode(
           session,
           Calls.object()
@@ -67,12 +67,12 @@ final class Ranges implements Workload {
 
   private static @Nullable JsonNode mark(CallResult reply, String line) {
     JsonNode mark = reply.body().path("high_water_mark");
-    if (!reply.isOk() || !mark.isTextual()) {
+    if (!reply.isOk() || !mark.isString()) {
       return null;
     }
     ObjectNode read = Calls.object().put("line", line);
     ArrayNode marks = read.putArray("ids");
-    marks.add(mark.asText());
+    marks.add(mark.asString());
     return read;
   }
 
@@ -80,7 +80,7 @@ final class Ranges implements Workload {
   private static void decode(Session session, ObjectNode request) {
     String path =
         "/v1/ids/%s?namespace=%s"
-            .formatted(request.path("id").asText(), request.path("line").asText());
+            .formatted(request.path("id").asString(), request.path("line").asString());
     session.call(
         "decode",
         request,

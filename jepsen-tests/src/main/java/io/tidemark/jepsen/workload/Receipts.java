@@ -1,6 +1,5 @@
 package io.tidemark.jepsen.workload;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.tidemark.jepsen.checker.Archived;
 import io.tidemark.jepsen.checker.Checker;
 import io.tidemark.jepsen.checker.Durable;
@@ -13,6 +12,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Clients create refs, open transactions, idempotency keys and API keys. A reader looks up those
@@ -94,8 +94,8 @@ final class Receipts implements Workload {
                 "/id",
                 client -> client.post("/v1/keys", "{\"grants\":[{\"role\":\"admin\"}]}")));
     if (made.isOk()) {
-      String secret = made.body().path("key").asText();
-      String path = "/v1/keys/" + made.body().path("id").asText();
+      String secret = made.body().path("key").asString();
+      String path = "/v1/keys/" + made.body().path("id").asString();
       seen.add(new Lookup(name, "/id", client -> client.withKey(secret).get(path)));
     }
   }
@@ -127,7 +127,7 @@ final class Receipts implements Workload {
         lookup.request(),
         reply ->
             reply.isOk()
-                ? receipt.deepCopy().put("id", reply.body().at(lookup.pointer()).asText())
+                ? receipt.deepCopy().put("id", reply.body().at(lookup.pointer()).asString())
                 : null);
   }
 

@@ -1,14 +1,14 @@
 package io.tidemark.jepsen.workload;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.tidemark.jepsen.checker.LineAudit;
 import io.tidemark.jepsen.client.CallResult;
 import io.tidemark.jepsen.client.NodeClient;
 import io.tidemark.jepsen.history.Operation;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Calls for the documents of one line, recorded for the {@code register} checker.
@@ -46,7 +46,7 @@ record RegisterCalls(String namespace, String series) {
   }
 
   private static String idOf(CallResult reply) {
-    return reply.body().path("ids").path(0).asText(reply.body().path("id").asText());
+    return reply.body().path("ids").path(0).asString(reply.body().path("id").asString());
   }
 
   void cancel(Session session, String ref) {
@@ -190,7 +190,7 @@ record RegisterCalls(String namespace, String series) {
       if (!page.body().hasNonNull("next_page_token")) {
         return true;
       }
-      page = client.get(first + "&page_token=" + page.body().path("next_page_token").asText());
+      page = client.get(first + "&page_token=" + page.body().path("next_page_token").asString());
     }
     System.err.printf("GET %s failed: %s%n", first, page.error());
     return false;

@@ -1,12 +1,12 @@
 package io.tidemark.jepsen.workload;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.tidemark.jepsen.checker.LineAudit;
 import io.tidemark.jepsen.client.CallResult;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLongArray;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * The part of the {@code documents} workload that uses UUIDs and series. Clients issue, cancel,
@@ -138,7 +138,7 @@ final class RegisterClients {
   }
 
   private static String reservedId(CallResult reply) {
-    return reply.body().path("reserved").path(0).path("ids").path(0).asText();
+    return reply.body().path("reserved").path(0).path("ids").path(0).asString();
   }
 
   /** Opens and commits a transaction whose own generated id is the product. */
@@ -150,7 +150,7 @@ final class RegisterClients {
             client -> client.post("/v1/transactions", "{}"),
             reply -> reply.isOk() ? Calls.object().set("id", reply.body().path("id")) : null);
     if (opened.isOk()) {
-      String id = opened.body().path("id").asText();
+      String id = opened.body().path("id").asString();
       session.call(
           "close",
           Calls.object().put("id", id),

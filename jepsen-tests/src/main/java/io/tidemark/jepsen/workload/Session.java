@@ -1,6 +1,5 @@
 package io.tidemark.jepsen.workload;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.tidemark.jepsen.client.CallResult;
 import io.tidemark.jepsen.client.NodeClient;
 import io.tidemark.jepsen.db.Node;
@@ -9,6 +8,7 @@ import io.tidemark.jepsen.history.Operation;
 import java.util.SplittableRandom;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
 
 /**
  * A single-threaded client of one node. After an operation with an unknown outcome it continues

@@ -1,13 +1,13 @@
 package io.tidemark.jepsen.workload;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.tidemark.jepsen.client.CallResult;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Workers that print a transaction's number in advance and stall until it has expired. Another
@@ -65,7 +65,7 @@ final class StalledWorkers {
             client -> client.put("/v1/transactions/" + id, body.toString(), null),
             result -> result.isOk() ? Calls.object().put("document", id) : null);
     return reply.isOk() && reply.body().hasNonNull("attempt")
-        ? new Worker(id, reply.body().path("attempt").asText(), ids(reply), System.nanoTime())
+        ? new Worker(id, reply.body().path("attempt").asString(), ids(reply), System.nanoTime())
         : null;
   }
 

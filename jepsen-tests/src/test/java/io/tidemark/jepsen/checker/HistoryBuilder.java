@@ -2,13 +2,11 @@ package io.tidemark.jepsen.checker;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.tidemark.jepsen.history.Operation;
-import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /** Builds histories for tests. Each operation takes a millisecond. */
 final class HistoryBuilder {
@@ -105,11 +103,7 @@ final class HistoryBuilder {
   }
 
   private static JsonNode json(String value) {
-    try {
-      return JSON.readTree(value.replace('\'', '"'));
-    } catch (JsonProcessingException e) {
-      throw new UncheckedIOException(e);
-    }
+    return JSON.readTree(value.replace('\'', '"'));
   }
 
   Verdict checkedBy(Checker checker) {

@@ -1,11 +1,5 @@
 package io.tidemark.node.config;
 
-import com.fasterxml.jackson.core.JsonParseException;
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.core.JsonToken;
-import com.fasterxml.jackson.core.StreamReadFeature;
-import com.fasterxml.jackson.dataformat.yaml.YAMLFactory;
 import io.tidemark.node.support.UnicodeText;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -20,6 +14,13 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.JsonToken;
+import tools.jackson.core.ObjectReadContext;
+import tools.jackson.core.StreamReadFeature;
+import tools.jackson.core.exc.StreamReadException;
+import tools.jackson.dataformat.yaml.YAMLFactory;
 
 /**
  * Flattens a YAML file into settings and records the line of each. {@code limits: {hold_millis_max:
@@ -77,11 +78,11 @@ final class YamlSettings {
                 .formatted(file, text.substring(0, invalid + 1).lines().count()));
         return Optional.empty();
       }
-      try (JsonParser parser = YAML.createParser(text)) {
+      try (JsonParser parser = YAML.createParser(ObjectReadContext.empty(), text)) {
         reading.document(parser);
       }
       return Optional.of(reading.settings);
-    } catch (JsonProcessingException e) {
+    } catch (JacksonException e) {
       int line = e.getLocation() == null ? 1 : e.getLocation().getLineNr();
       errors.add("%s:%d: %s".formatted(file, line, oneLine(e.getOriginalMessage())));
     } catch (NoSuchFileException e) {
@@ -98,16 +99,16 @@ final class YamlSettings {
       return;
     }
     if (first != JsonToken.START_OBJECT) {
-      throw new JsonParseException(parser, "a configuration is a list of 'key: value' lines");
+      throw new StreamReadException(parser, "a configuration is a list of 'key: value' lines");
     }
     object(parser, "");
     if (parser.nextToken() != null) {
-      throw new JsonParseException(parser, "a configuration is one YAML document");
+      throw new StreamReadException(parser, "a configuration is one YAML document");
     }
   }
 
   private void object(JsonParser parser, String prefix) throws IOException {
-    while (parser.nextToken() == JsonToken.FIELD_NAME) {
+    while (parser.nextToken() == JsonToken.PROPERTY_NAME) {
       String path = prefix + parser.currentName();
       String origin = file + ":" + parser.currentTokenLocation().getLineNr();
       JsonToken value = parser.nextToken();
@@ -131,13 +132,13 @@ final class YamlSettings {
     } else if (value.isStructStart()) {
       parser.skipChildren();
       errors.add("%s (%s) must be a single value, not a list or a map".formatted(path, origin));
-    } else if (value == JsonToken.VALUE_NULL || parser.getText().isBlank()) {
+    } else if (value == JsonToken.VALUE_NULL || parser.getString().isBlank()) {
       errors.add("%s (%s) has no value; give it one or remove the line".formatted(path, origin));
     } else if (SECTIONS.contains(path)) {
       errors.add(
           "%s (%s) must have 'key: value' lines below it, not a value".formatted(path, origin));
     } else {
-      settings.put(path, new GivenValue(parser.getText().strip(), origin));
+      settings.put(path, new GivenValue(parser.getString().strip(), origin));
     }
   }
 
@@ -148,7 +149,7 @@ final class YamlSettings {
         parser.skipChildren();
         errors.add("%s (%s) must be a list of single values".formatted(path, origin));
       } else {
-        values.add(parser.getText());
+        values.add(parser.getString());
       }
     }
     return String.join(",", values);
@@ -160,7 +161,7 @@ final class YamlSettings {
     for (JsonToken token = parser.nextToken();
         token != JsonToken.END_ARRAY && token != JsonToken.END_OBJECT;
         token = parser.nextToken()) {
-      if (token == JsonToken.FIELD_NAME) {
+      if (token == JsonToken.PROPERTY_NAME) {
         name = parser.currentName();
       } else if (token.isStructStart()) {
         parser.skipChildren();
@@ -169,7 +170,7 @@ final class YamlSettings {
                 .formatted(origin));
       } else {
         peers.add(
-            start == JsonToken.START_OBJECT ? name + "=" + parser.getText() : parser.getText());
+            start == JsonToken.START_OBJECT ? name + "=" + parser.getString() : parser.getText());
       }
     }
     return String.join(",", peers);

@@ -1,18 +1,19 @@
 package io.tidemark.node.support;
 
-import com.fasterxml.jackson.core.ErrorReportConfiguration;
-import com.fasterxml.jackson.core.StreamReadConstraints;
-import com.fasterxml.jackson.core.StreamWriteConstraints;
-import com.fasterxml.jackson.core.io.ContentReference;
-import com.fasterxml.jackson.core.io.IOContext;
-import com.fasterxml.jackson.core.json.ByteSourceJsonBootstrapper;
-import com.fasterxml.jackson.core.util.BufferRecycler;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InputStreamReader;
 import java.io.Writer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.Charset;
+import tools.jackson.core.ErrorReportConfiguration;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.StreamReadConstraints;
+import tools.jackson.core.StreamWriteConstraints;
+import tools.jackson.core.io.ContentReference;
+import tools.jackson.core.io.IOContext;
+import tools.jackson.core.json.ByteSourceJsonBootstrapper;
+import tools.jackson.core.util.BufferRecycler;
 
 /** Turns the files that people supply into text. They may be in UTF-8, UTF-16 or UTF-32. */
 public final class UnicodeText {
@@ -48,9 +49,12 @@ public final class UnicodeText {
             ErrorReportConfiguration.defaults(),
             new BufferRecycler(),
             ContentReference.unknown(),
-            false)) {
+            false,
+            null)) {
       var detector = new ByteSourceJsonBootstrapper(context, start, 0, start.length);
       return Charset.forName(detector.detectEncoding().getJavaName());
+    } catch (JacksonException e) {
+      throw new IOException(e.getOriginalMessage(), e);
     }
   }
 }

@@ -1,7 +1,5 @@
 package io.tidemark.node.access;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.Writer;
@@ -16,6 +14,8 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /** A real authorization server on loopback, which stops when this object is closed. */
 final class AuthorizationServerProcess implements AutoCloseable {
@@ -93,12 +93,12 @@ final class AuthorizationServerProcess implements AutoCloseable {
     String credentials =
         Base64.getEncoder()
             .encodeToString((id + ":" + secretOf(id)).getBytes(StandardCharsets.US_ASCII));
-    return json(HttpRequest.newBuilder(URI.create(discovery().path("token_endpoint").asText()))
+    return json(HttpRequest.newBuilder(URI.create(discovery().path("token_endpoint").asString()))
             .header("Authorization", "Basic " + credentials)
             .header("Content-Type", "application/x-www-form-urlencoded")
             .POST(HttpRequest.BodyPublishers.ofString("grant_type=client_credentials")))
         .path("access_token")
-        .asText();
+        .asString();
   }
 
   /** Switches to a new signing key and stops publishing the old one. */

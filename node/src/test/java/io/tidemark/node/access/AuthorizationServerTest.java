@@ -7,7 +7,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.tidemark.access.Grant;
 import io.tidemark.access.Grants;
 import io.tidemark.access.Permission;
@@ -21,6 +20,7 @@ import java.nio.file.Files;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
 
 /** Tokens from a third-party server that is configured through its discovery document. */
 @Tag("slow")
@@ -51,11 +51,11 @@ final class AuthorizationServerTest {
                 cluster.rootContext(),
                 new TokenIssuerName("corp"),
                 new TokenIssuer(
-                    discovery.path("issuer").asText(),
+                    discovery.path("issuer").asString(),
                     "shop",
                     List.of("RS256"),
                     List.of("shop"),
-                    discovery.path("jwks_uri").asText(),
+                    discovery.path("jwks_uri").asString(),
                     new Grants(List.of(new Grant(Role.ISSUER)))),
                 "",
                 TokenIssuerService.Omitted.NONE));

@@ -165,7 +165,7 @@ final class KafkaTarget implements Target {
    */
   private static String key(ShippedEvent event) {
     String object = event.text("object");
-    return event.fields().path("numbers").path(0).path("namespace").asText(object);
+    return event.fields().path("numbers").path(0).path("namespace").asString(object);
   }
 
   /**

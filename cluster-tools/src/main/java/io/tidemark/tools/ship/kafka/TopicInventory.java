@@ -1,6 +1,5 @@
 package io.tidemark.tools.ship.kafka;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
 import io.tidemark.tools.ship.Inventory;
 import io.tidemark.tools.ship.ShippedEvent;
 import java.time.Instant;
@@ -12,6 +11,7 @@ import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.common.PartitionInfo;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.AuthorizationException;
+import tools.jackson.core.JacksonException;
 
 /** Reads back which events a topic has. */
 final class TopicInventory {
@@ -66,7 +66,7 @@ final class TopicInventory {
       return value != null && value.startsWith(ShippedEvent.BEGIN)
           ? Optional.of(ShippedEvent.of(value)).filter(event -> event.fields().has("prev"))
           : Optional.empty();
-    } catch (JsonProcessingException e) {
+    } catch (JacksonException e) {
       return Optional.empty();
     }
   }

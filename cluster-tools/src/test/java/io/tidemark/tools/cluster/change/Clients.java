@@ -2,7 +2,6 @@ package io.tidemark.tools.cluster.change;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.tidemark.http.json.ApiJson;
 import java.io.IOException;
 import java.net.URI;
@@ -19,6 +18,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import tools.jackson.databind.JsonNode;
 
 /** Requests invoice numbers and plain IDs throughout a situation, and remembers the responses. */
 final class Clients implements AutoCloseable {
@@ -85,7 +85,7 @@ final class Clients implements AutoCloseable {
   }
 
   private static Optional<String> generate(Machine machine, String body) {
-    return send(machine, "POST", "/generate", body).map(json -> json.required("id").asText());
+    return send(machine, "POST", "/generate", body).map(json -> json.required("id").asString());
   }
 
   /** Returns the response to a request that succeeded. */

@@ -2,11 +2,11 @@ package io.tidemark.http.api.access;
 
 import com.fasterxml.jackson.annotation.JsonAnyGetter;
 import com.fasterxml.jackson.annotation.JsonCreator;
-import com.fasterxml.jackson.core.JsonProcessingException;
 import io.swagger.v3.oas.annotations.media.Schema;
 import io.tidemark.http.json.ApiJson;
 import java.util.List;
 import java.util.Map;
+import tools.jackson.core.JacksonException;
 
 /**
  * The public keys that verify tokens.
@@ -26,7 +26,7 @@ public record KeySet(List<PublicKey> keys) {
     private static PublicKey parse(String json) {
       try {
         return ApiJson.MAPPER.readValue(json, PublicKey.class);
-      } catch (JsonProcessingException e) {
+      } catch (JacksonException e) {
         throw new IllegalStateException("a stored public key is not a JSON object", e);
       }
     }

@@ -1,8 +1,5 @@
 package io.tidemark.node.cluster.exchange;
 
-import com.fasterxml.jackson.databind.DeserializationFeature;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.dataformat.cbor.databind.CBORMapper;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -11,6 +8,10 @@ import java.util.function.BiFunction;
 import org.apache.ratis.thirdparty.io.grpc.MethodDescriptor;
 import org.apache.ratis.thirdparty.io.grpc.MethodDescriptor.MethodType;
 import org.apache.ratis.thirdparty.io.grpc.Status;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.DeserializationFeature;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.dataformat.cbor.CBORMapper;
 
 /**
  * The RPCs of the peer exchange, each a unary gRPC method with CBOR payloads. The protocol version
@@ -29,7 +30,10 @@ public final class PeerRpc<Q, A> {
   static final int PAYLOAD_BYTES_MAX = 5 << 20;
 
   private static final ObjectMapper CBOR =
-      CBORMapper.builder().disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES).build();
+      CBORMapper.builder()
+          .configureForJackson2()
+          .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
+          .build();
 
   public static final PeerRpc<Probe.Request, Probe.Response> PROBE =
       new PeerRpc<>("Probe", Probe.Request.class, Probe.Response.class, PeerExchange::probe);
@@ -183,7 +187,7 @@ public final class PeerRpc<Q, A> {
     public InputStream stream(T value) {
       try {
         return new ByteArrayInputStream(CBOR.writeValueAsBytes(value));
-      } catch (IOException e) {
+      } catch (JacksonException e) {
         throw Status.INTERNAL
             .withDescription("can't encode " + type)
             .withCause(e)
@@ -196,7 +200,7 @@ public final class PeerRpc<Q, A> {
       try {
         // Jackson would stop before the end of the stream, where the checksum is verified.
         return CBOR.readValue(stream.readAllBytes(), type);
-      } catch (IOException e) {
+      } catch (IOException | JacksonException e) {
         throw Status.INVALID_ARGUMENT
             .withDescription("malformed " + type.getName())
             .withCause(e)

@@ -1,10 +1,5 @@
 package io.tidemark.node.cluster.start;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.DeserializationFeature;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.PropertyNamingStrategies;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.tidemark.core.value.NodeName;
 import io.tidemark.node.config.HostPort;
 import io.tidemark.node.config.identity.ChecksummedFile;
@@ -18,6 +13,11 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.DeserializationFeature;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.PropertyNamingStrategies;
+import tools.jackson.databind.json.JsonMapper;
 
 /**
  * Durable state of address changes: the former addresses of members, and the new addresses of a
@@ -56,7 +56,7 @@ public final class AddressBook implements PeerRoutes.Addresses {
   /** Loaded on first use: most directories have no such file. */
   private static final class Json {
     static final JsonMapper MAPPER =
-        JsonMapper.builder()
+        JsonMapper.builderWithJackson2Defaults()
             .propertyNamingStrategy(PropertyNamingStrategies.SNAKE_CASE)
             .enable(DeserializationFeature.FAIL_ON_MISSING_CREATOR_PROPERTIES)
             .build();
@@ -87,7 +87,7 @@ public final class AddressBook implements PeerRoutes.Addresses {
                 .formatted(path, version, VERSION));
       }
       return new AddressBook(file, Json.MAPPER.treeToValue(content, Stored.class));
-    } catch (JsonProcessingException e) {
+    } catch (JacksonException e) {
       throw new IOException("%s can't be parsed".formatted(path), e);
     }
   }

@@ -1,10 +1,5 @@
 package io.tidemark.node.cluster.start;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.core.type.TypeReference;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.PropertyNamingStrategies;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.tidemark.core.value.NodeName;
 import io.tidemark.node.cluster.exchange.Probe.ObservedProgress;
 import io.tidemark.node.config.identity.ChecksummedFile;
@@ -13,6 +8,11 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.type.TypeReference;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.PropertyNamingStrategies;
+import tools.jackson.databind.json.JsonMapper;
 
 /**
  * The latest progress that this node has observed for each peer. A starting peer compares its disk
@@ -22,7 +22,9 @@ import java.util.TreeMap;
 public final class PeerProgressStore {
 
   private static final JsonMapper JSON =
-      JsonMapper.builder().propertyNamingStrategy(PropertyNamingStrategies.SNAKE_CASE).build();
+      JsonMapper.builderWithJackson2Defaults()
+          .propertyNamingStrategy(PropertyNamingStrategies.SNAKE_CASE)
+          .build();
 
   /** The version that this code writes, and the highest that it reads. */
   private static final int VERSION = 1;
@@ -57,7 +59,7 @@ public final class PeerProgressStore {
       // The unversioned format contains only the map.
       JSON.convertValue(versioned ? content.path("seen") : content, SEEN)
           .forEach((name, progress) -> store.seen.put(new NodeName(name), progress));
-    } catch (JsonProcessingException | IllegalArgumentException e) {
+    } catch (JacksonException | IllegalArgumentException e) {
       throw new IOException("%s can't be parsed".formatted(path), e);
     }
     return store;

@@ -2,13 +2,6 @@ package io.tidemark.node.config.identity;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyOrder;
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.DeserializationFeature;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.PropertyNamingStrategies;
-import com.fasterxml.jackson.databind.SerializationFeature;
-import com.fasterxml.jackson.databind.json.JsonMapper;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.tidemark.core.access.RootKey;
 import io.tidemark.core.value.NodeName;
 import io.tidemark.node.config.HostPort;
@@ -23,6 +16,13 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.UUID;
 import java.util.stream.Collectors;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.DeserializationFeature;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.PropertyNamingStrategies;
+import tools.jackson.databind.SerializationFeature;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Stores the identity as human-readable JSON with a checksum line. */
 final class IdentityFile {
@@ -43,7 +43,7 @@ final class IdentityFile {
   private static final String ADMISSION_TERM = "admission_term";
 
   private static final JsonMapper JSON =
-      JsonMapper.builder()
+      JsonMapper.builderWithJackson2Defaults()
           .propertyNamingStrategy(PropertyNamingStrategies.SNAKE_CASE)
           .enable(SerializationFeature.INDENT_OUTPUT)
           .enable(DeserializationFeature.FAIL_ON_NULL_CREATOR_PROPERTIES)
@@ -75,7 +75,7 @@ final class IdentityFile {
         fields.putIfAbsent(ADMISSION_TERM, fields.numberNode(0));
       }
       return Optional.of(JSON.treeToValue(stored, Stored.class).identity());
-    } catch (JsonProcessingException | IllegalArgumentException e) {
+    } catch (JacksonException | IllegalArgumentException e) {
       throw new IOException(
           "%s can't be parsed: %s"
               .formatted(file.path(), firstLine(String.valueOf(e.getMessage()))),

@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.dataformat.cbor.databind.CBORMapper;
 import io.tidemark.core.encryption.WrappedKey;
 import io.tidemark.core.value.NodeName;
 import io.tidemark.crypto.DataKey;
@@ -43,6 +42,7 @@ import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import tools.jackson.dataformat.cbor.CBORMapper;
 
 /** Peer requests over real sockets. */
 @Timeout(60)
