@@ -2,20 +2,57 @@ package io.tidemark.findings;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.tidemark.access.Grant;
+import io.tidemark.access.Grants;
+import io.tidemark.access.Principal;
+import io.tidemark.access.Role;
 import io.tidemark.core.value.TenantId;
 import io.tidemark.node.operate.TenantReport;
 import io.tidemark.node.operate.TenantReport.KeyExpiry;
 import io.tidemark.node.operate.TenantReport.Quota;
 import io.tidemark.node.operate.TenantReport.QuotaUse;
 import io.tidemark.node.service.request.Caller;
+import io.tidemark.node.service.request.IdQuota;
 import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
 final class TenantFindingsTest {
 
+  private static final Caller MONITOR =
+      new Caller(
+          new Principal("monitor"),
+          TenantId.DEFAULT,
+          new Grants(List.of(new Grant(Role.MONITOR))),
+          false,
+          "",
+          "",
+          IdQuota.UNLIMITED);
+
   @Test
   void onlyKeysAndQuotasNearTheirEndAreReported() {
+    assertEquals(
+        List.of(
+            List.of(
+                "An API key of tenant bakery expires at 2026-01-03T00:00:00Z",
+                "tidemark key list --tenant bakery"),
+            List.of(
+                "Tenant bakery has used 91 of its quota of 100 (ids_per_day)",
+                "tidemark tenant get bakery")),
+        shownTo(MONITOR));
+  }
+
+  @Test
+  void withoutAKeyOtherTenantsAreNotNamed() {
+    assertEquals(
+        List.of(
+            List.of("An API key of another tenant expires soon", "tidemark cluster findings"),
+            List.of("Another tenant has nearly used up a quota", "tidemark cluster findings")),
+        shownTo(Caller.ANYONE));
+  }
+
+  /** Returns each finding's message and command. */
+  private static List<List<String>> shownTo(Caller caller) {
     TenantId bakery = new TenantId("bakery");
     TenantReport report =
         new TenantReport(
@@ -27,18 +64,10 @@ final class TenantFindingsTest {
                 new KeyExpiry(TenantId.DEFAULT, Instant.parse("2026-01-09T00:00:00Z"))));
     FindingList found = new FindingList(true);
 
-    TenantFindings.add(found, report, Caller.ANYONE, Instant.parse("2026-01-01T00:00:00Z"));
+    TenantFindings.add(found, report, caller, Instant.parse("2026-01-01T00:00:00Z"));
 
-    assertEquals(
-        List.of(
-            List.of(
-                "An API key of tenant bakery expires at 2026-01-03T00:00:00Z",
-                "tidemark key list --tenant bakery"),
-            List.of(
-                "Tenant bakery has used 91 of its quota of 100 (ids_per_day)",
-                "tidemark tenant get bakery")),
-        found.toFindings().findings().stream()
-            .map(each -> List.of(each.message(), String.valueOf(each.command())))
-            .toList());
+    return found.toFindings().findings().stream()
+        .map(each -> List.of(each.message(), String.valueOf(each.command())))
+        .toList();
   }
 }

@@ -151,7 +151,9 @@ final class CompensationsTest extends SharedServer {
       })
   void anInvalidFieldIsNamed(String path, String body, String field) throws Exception {
     Reply refused =
-        path.contains("destinations") ? server.put(path, body) : server.post(path, body);
+        path.contains("destinations")
+            ? server.put(path, body, "X-API-Key", root)
+            : server.post(path, body);
     assertProblem(refused, 422, "request_invalid");
     assertEquals(field, refused.json().path("errors").path(0).path("field").asString());
   }

@@ -192,7 +192,7 @@ final class OpenApiTest extends SharedServer {
           int max = parameter.at("/schema/maximum").asInt();
           String target = path.getKey().replaceAll("\\{\\w+}", "invoices") + "?limit=";
           assertEquals(200, server.get(target + max, "X-API-Key", root).status(), target);
-          assertProblem(server.get(target + (max + 1)), 422, "request_invalid");
+          assertProblem(server.get(target + (max + 1), "X-API-Key", root), 422, "request_invalid");
         }
       }
     }

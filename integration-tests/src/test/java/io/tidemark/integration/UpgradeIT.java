@@ -244,7 +244,11 @@ final class UpgradeIT {
         RealProcess.start(
             previous,
             cluster.directory().resolve("save.log"),
-            Map.of("TIDEMARK_ENDPOINTS", "http://127.0.0.1:" + n1.httpPort()),
+            Map.of(
+                "TIDEMARK_ENDPOINTS",
+                "http://127.0.0.1:" + n1.httpPort(),
+                "TIDEMARK_API_KEY",
+                n1.key()),
             List.of("snapshot", "save", backup.toString()))) {
       assertEquals(0, save.exitCode(), save::output);
     }
