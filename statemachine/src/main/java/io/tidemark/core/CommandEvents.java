@@ -139,7 +139,8 @@ final class CommandEvents {
       case AccessOutcome.ApiKeyRevoked o -> add(transition, actor, "key.revoked", o.id(), none());
       case AccessOutcome.AccessSet o -> {
         EventText facts = new EventText();
-        if (command instanceof AccessCommand.BootstrapAccess c) {
+        if (command instanceof AccessCommand.BootstrapAccess c
+            && o.access().roots().contains(c.id())) {
           facts.put("root_key", c.id().value());
         }
         String mode = o.access().mode().name().toLowerCase(Locale.ROOT);

@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
  *   <li>A founder proposes the key that the founders agreed on, until its applied state contains an
  *       access record. The first proposal wins.
  *   <li>A restored node proposes its key until access is enforced, because the backup may be from
- *       before that was turned on.
+ *       before that was turned on. The key itself is stored only if the backup never had one.
  *   <li>Any other node stops if it has caught up and the cluster never had a root key. Installing
  *       the key would lock out the cluster's clients.
  * </ol>

@@ -186,12 +186,12 @@ final class AccessBootstrapTest {
   }
 
   @Test
-  void aRestoredNodeClosesABackupWithAccessOffAndKeepsTheKeyThatTheRestorePrinted() {
+  void aRestoredNodeClosesABackupWithAccessOffAndHasOnlyTheKeyThatTheRestorePrinted() {
     FakeLog old = new FakeLog(new TestingTicker(), "n1");
     formAndTurnAccessOff(old);
     ApiKeyText printed = ApiKeyGenerator.forNewCluster(new SecureRandom());
     AccessRecord access = restoreWithFile(old, new RootKey(printed.id(), printed.hash()));
-    assertEquals(List.of(printed.id(), key.id()), access.roots());
+    assertEquals(List.of(printed.id()), access.roots());
   }
 
   private void formAndTurnAccessOff(FakeLog log) {

@@ -75,7 +75,10 @@ public sealed interface AccessCommand extends Command
    */
   record ResetRootKey(AccessKeyId id, SecretHash secret) implements AccessCommand {}
 
-  /** Enables access enforcement in a new or restored cluster, with this root key. */
+  /**
+   * Enables access enforcement in a new or restored cluster. The root key is stored only if the
+   * cluster never had one.
+   */
   record BootstrapAccess(AccessKeyId id, SecretHash secret) implements AccessCommand {}
 
   /**

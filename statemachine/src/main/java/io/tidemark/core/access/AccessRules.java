@@ -32,7 +32,8 @@ import org.jspecify.annotations.Nullable;
  *       revoked has no effect.
  *   <li>A caller can only grant permissions that it has, and only within its {@link Restrictions}.
  *       Revoking compares only permissions, so that any administrator can revoke a leaked key.
- *   <li>While access is enforced, at least one root key without an expiry exists.
+ *   <li>While access is enforced, at least one root key without an expiry exists. Only a restored
+ *       cluster whose backup had none can lack it, until {@link #resetRoot}.
  * </ol>
  */
 public final class AccessRules {
@@ -191,7 +192,8 @@ public final class AccessRules {
 
   /**
    * Enables enforcement in a new or restored cluster. If access was ever configured, it does so
-   * only for a node that vouches with its disk, as a restored one does.
+   * only for a node that vouches with its disk, as a restored one does, and adds no key: a revoked
+   * key leaves no row, so it can't be told from a new one.
    */
   public static Outcome bootstrap(
       Transition transition, Envelope envelope, AccessCommand.BootstrapAccess command) {
@@ -201,12 +203,7 @@ public final class AccessRules {
     if (access != null && (access.mode() == AccessMode.ENFORCE || !overrules)) {
       return new AccessOutcome.AccessSet(access);
     }
-    ApiKeyRecord known = transition.view().table(ApiKeyRecord.TABLE).get(command.id());
-    // A known key may have been rotated, so it stays as it is if access can be managed.
-    if (known == null || !hasPermanentRoot(transition, AccessRecord.of(transition.view()))) {
-      if (known != null) {
-        remove(transition, known);
-      }
+    if (access == null) {
       ApiKeyRecord root = rootKey(transition, envelope, command.id(), command.secret());
       if (store(transition, root) instanceof Rejected rejected) {
         return rejected;

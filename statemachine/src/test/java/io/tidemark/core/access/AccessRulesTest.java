@@ -269,6 +269,37 @@ final class AccessRulesTest {
     assertTrue(key != null && !key.accepts(secret("root"), cluster.nowMillis()));
   }
 
+  @ParameterizedTest
+  @EnumSource(names = {"OFF", "REPORT"})
+  void aRestoredNodeEnforcesAccessWithoutRevivingARevokedKey(AccessMode mode) {
+    makeRoot();
+    byRoot(new AccessCommand.SetAccessMode(mode));
+    byRoot(create("next", Grants.ROOT));
+    assertInstanceOf(AccessOutcome.ApiKeyRevoked.class, byRoot(new AccessCommand.RevokeKey(root)));
+
+    propose(
+        Principal.ofDisk("n1"),
+        TenantId.DEFAULT,
+        new AccessCommand.BootstrapAccess(root, secret("root")));
+    assertEquals(AccessMode.ENFORCE, access().mode());
+    assertEquals(List.of(id("next")), access().roots());
+    assertNull(stored("root"));
+  }
+
+  @Test
+  void aRestoredClusterWhoseLastRootKeyWasRevokedIsClosedUntilAReset() {
+    makeRoot();
+    assertInstanceOf(AccessOutcome.ApiKeyRevoked.class, byRoot(new AccessCommand.RevokeKey(root)));
+
+    Principal disk = Principal.ofDisk("n1");
+    propose(disk, TenantId.DEFAULT, new AccessCommand.BootstrapAccess(root, secret("root")));
+    assertEquals(AccessMode.ENFORCE, access().mode());
+    assertNull(stored("root"));
+
+    propose(disk, TenantId.DEFAULT, new AccessCommand.ResetRootKey(id("next"), secret("next")));
+    assertEquals(List.of(id("next")), access().roots());
+  }
+
   @Test
   void keyUsageIsRecordedPerHourAndDoesNotTriggerReauthorization() {
     makeRoot();
