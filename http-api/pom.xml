@@ -139,6 +139,7 @@
     <dependency>
       <groupId>ch.qos.logback</groupId>
       <artifactId>logback-classic</artifactId>
+      <version>${logback.version}</version>
       <scope>test</scope>
     </dependency>
     <!-- Validate responses against the OpenAPI document, and the document against the official schema. -->

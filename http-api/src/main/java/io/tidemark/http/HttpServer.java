@@ -69,9 +69,11 @@ public final class HttpServer {
   private final ApplicationContext context;
   private final NettyEmbeddedServer server;
   private final Http2Connections http2;
+  private final WaitingRequests waiting;
 
   private HttpServer(
-      ApplicationContext context, NettyEmbeddedServer server, Http2Connections http2) {
+      ApplicationContext context, NettyEmbeddedServer server, Http2Connections http2, WaitingRequests waiting) {
+    this.waiting = waiting;
     this.context = context;
     this.server = server;
     this.http2 = http2;
@@ -206,7 +208,7 @@ public final class HttpServer {
       RouteTemplates.use(context.getBean(Router.class));
       server.start();
       started = true;
-      return new HttpServer(context, server, http2);
+      return new HttpServer(context, server, http2, waiting);
     } catch (ServerStartupException e) {
       throw bindFailure(host, port, e);
     } finally {
@@ -232,13 +234,13 @@ public final class HttpServer {
     try {
       if (!awaitDrained(drained, drainMillisMax)) {
         LOG.warn("interrupting requests that did not finish within {} ms", drainMillisMax);
-        context.getBean(WaitingRequests.class).interrupt();
+        waiting.interrupt();
         awaitDrained(drained, CUT_OFF_MILLIS_MAX);
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     } finally {
-      context.getBean(WaitingRequests.class).interrupt();
+      waiting.interrupt();
       context.close();
     }
   }
@@ -274,6 +276,8 @@ public final class HttpServer {
         entry("micronaut.server.port", boundPort),
         // ForeignPages decides which web pages may call, on every address.
         entry("micronaut.server.cors.localhost-pass-through", true),
+        // A proxy on this machine passes on its public name.
+        entry("micronaut.server.loopback-host-check", false),
         entry(tls + "enabled", encrypted),
         entry(tls + "port", boundPort),
         entry(tls + "key-name", ServedCertificate.NAME),

@@ -203,12 +203,19 @@ final class NamespacesTest extends SharedServer {
     assertEquals(201, server.put(ORDERS, "{\"name\":\"orders\"}").status());
   }
 
+  @Test
+  void explainsASlashInAName() throws Exception {
+    Reply reply = server.put("/v1/namespaces/a%2Fb", "{}");
+
+    assertEquals(404, reply.status());
+    assertTrue(reply.body().contains("can't contain a slash"), reply.body());
+  }
+
   @ParameterizedTest
   @ValueSource(
       strings = {
         "Orders",
         "-a",
-        "a%2Fb",
         "a%20b",
         "%C3%BC",
         "a123456789012345678901234567890123456789012345678901234567890123"

@@ -122,7 +122,7 @@ final class QueuedCommandsTest {
         INCR a => +QUEUED
         INCR b => -ERR a transaction is atomic for one key only.*transaction=False.*
         INCR a => +QUEUED
-        EXEC now => -EXECABORT QueuedCommands discarded because of: ERR wrong number.*
+        EXEC now => -EXECABORT Transaction discarded because of: ERR wrong number.*
         EXISTS a => :0
         """);
     assertEquals(0, node.issued.size());

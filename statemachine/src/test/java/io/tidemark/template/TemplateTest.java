@@ -84,6 +84,7 @@ class TemplateTest {
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',
+      quoteCharacter = '`',
       value = {
         "{date:yyyy}-{seq}      | YEARLY    | 04-01 | write {date:FFFF-ff}",
         "{date:yyyy'Q'Q}-{seq}  | QUARTERLY | 04-01 | 'yyyy' is not the same throughout",
@@ -140,6 +141,7 @@ class TemplateTest {
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',
+      quoteCharacter = '`',
       value = {
         "ORD                           | NONE   | prints no value",
         "{seq}-{seq}                   | NONE   | prints the value twice",

@@ -1,5 +1,7 @@
 package io.tidemark.http.edge;
 
+import io.micronaut.http.server.exceptions.JacksonExceptionHandler;
+import io.micronaut.context.annotation.Replaces;
 import io.micronaut.http.HttpHeaders;
 import io.micronaut.http.HttpMethod;
 import io.micronaut.http.HttpRequest;
@@ -25,6 +27,7 @@ import org.slf4j.LoggerFactory;
 
 /** Converts Micronaut's own errors and unexpected exceptions into problem responses. */
 @Singleton
+@Replaces(JacksonExceptionHandler.class) // It would report our own failure as the caller's.
 public final class ErrorHandler
     implements ErrorResponseProcessor<byte[]>, ExceptionHandler<Throwable, MutableHttpResponse<?>> {
 
@@ -93,10 +96,13 @@ public final class ErrorHandler
 
   /**
    * Builds the 404 detail. Micronaut's routes match +, &amp; and ; only if they are
-   * percent-encoded.
+   * percent-encoded, and a slash only in a ref, an ID or a holder.
    */
   private static String notFoundDetail(String path) {
     String detail = "there is nothing at " + path;
+    if (path.matches("(?i).*%2F.*")) {
+      return detail + "; a name can't contain a slash";
+    }
     return path.matches(".*[+&;].*")
         ? detail + "; write +, & and ; in a name as %2B, %26 and %3B"
         : detail;

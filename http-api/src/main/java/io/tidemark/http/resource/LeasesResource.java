@@ -117,7 +117,7 @@ final class LeasesResource {
   }
 
   /** Lease a worker number and a timestamp range to an external generator. */
-  @Put(POOLS + "{name}" + OF_POOL + "{holder}")
+  @Put(POOLS + "{name}" + OF_POOL + "{+holder}")
   @Cost(Cost.Size.SMALL)
   @RequiresPermission(Permission.ISSUE)
   @RequestBody(content = @Content(schema = @Schema(implementation = WorkerRequest.class)))

@@ -48,7 +48,7 @@ import tools.jackson.databind.node.ObjectNode;
  * @param prefix the prefix of a {@code typeid}
  * @param layout the bit layout of {@code snowflake} and {@code snowflake53}
  * @param workers the worker numbers that snowflakes may use, if they are restricted
- * @param exhaustedAt when the namespace runs out of IDs
+ * @param exhaustedAt when the namespace runs out of IDs; null for a sequence without a forecast
  * @param retention how long documents are kept, if not for ever
  * @param formerRetention present while a shorter retention waits to take effect
  * @param closedThrough the date up to which the books are closed, if any
@@ -66,6 +66,7 @@ import tools.jackson.databind.node.ObjectNode;
  * @param kept the fields that a PUT omitted, and whose stored values stayed
  * @param dryRun present if the change was only checked
  */
+@SuppressWarnings("NullableOptional") // In JSON, exhausted_at can be absent or null.
 public record Namespace(
     String name,
     Long generation,
@@ -75,7 +76,7 @@ public record Namespace(
     @JsonInclude(NON_NULL) @Nullable String prefix,
     @JsonInclude(NON_NULL) @Nullable Layout layout,
     @JsonInclude(NON_NULL) @Nullable String workers,
-    @JsonInclude(NON_NULL) @Nullable Instant exhaustedAt,
+    @JsonInclude(NON_NULL) @Nullable Optional<Instant> exhaustedAt,
     @JsonInclude(NON_NULL) @Nullable String retention,
     @JsonInclude(NON_NULL) @Nullable FormerRetention formerRetention,
     @JsonInclude(NON_NULL) @Nullable String closedThrough,
@@ -187,20 +188,17 @@ public record Namespace(
    *
    * @param period the current period
    * @param valuesLeft values left in the current period
-   * @param exhaustedAt when the namespace runs out of IDs
    * @param perSecond an estimate of the values taken per second, averaged over up to five minutes
    */
   public record SequenceUsage(
       @Nullable String period,
       @LongAsString @Nullable Long valuesLeft,
-      @Nullable Instant exhaustedAt,
       @Nullable Double perSecond) {
 
     private static SequenceUsage of(LineStatus line) {
       return new SequenceUsage(
           line.period().orElse(null),
           line.left(),
-          line.exhausted().orElse(null),
           Math.round(line.perSecond() * 1e3) / 1e3);
     }
   }
@@ -218,7 +216,7 @@ public record Namespace(
     return create(
         listed.namespace(),
         new CurrentMark(mark.isPresent() ? mark.getAsLong() : null, listed.held() ? true : null),
-        listed.line().map(SequenceUsage::of).orElse(null),
+        listed.line().orElse(null),
         listed.pendingRetention(),
         null,
         false);
@@ -260,16 +258,23 @@ public record Namespace(
     return millis > 0 ? DurationText.of(millis) : null;
   }
 
+  private static @Nullable Optional<Instant> exhaustionOf(NamespaceRule rule, @Nullable LineStatus line) {
+    OptionalLong fixed = rule.exhaustionMillis();
+    if (fixed.isPresent()) {
+      return Optional.of(Instant.ofEpochMilli(fixed.getAsLong()));
+    }
+    return line == null ? null : line.exhausted();
+  }
+
   private static Namespace create(
       NamespaceRecord stored,
       @Nullable CurrentMark mark,
-      @Nullable SequenceUsage usage,
+      @Nullable LineStatus line,
       Optional<PendingRetention> pending,
       @Nullable Change change,
       boolean dryRun) {
     NamespaceRule rule = stored.rule();
     SequenceRule sequence = rule.sequence();
-    OptionalLong exhaustion = rule.exhaustionMillis();
     return new Namespace(
         stored.name().value(),
         stored.generation(),
@@ -281,7 +286,7 @@ public record Namespace(
         rule.form() instanceof Form.LaidOut(var layout)
             ? Objects.toString(layout.workers(), null)
             : null,
-        exhaustion.isPresent() ? Instant.ofEpochMilli(exhaustion.getAsLong()) : null,
+        exhaustionOf(rule, line),
         duration(rule.retentionMillis()),
         pending.map(FormerRetention::of).orElse(null),
         rule.closing().hasDate() ? rule.closing().through() : null,
@@ -290,7 +295,7 @@ public record Namespace(
         stored.isFrozen(),
         stored.changedMillis() > 0 ? Instant.ofEpochMilli(stored.changedMillis()) : null,
         mark,
-        usage,
+        line == null ? null : SequenceUsage.of(line),
         change == null ? null : change.inForceOn().stream().map(NodeName::value).toList(),
         change == null ? null : holdingNodes(change),
         change == null || change.warnings().isEmpty() ? null : change.warnings(),
