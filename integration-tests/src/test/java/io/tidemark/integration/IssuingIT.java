@@ -125,7 +125,7 @@ final class IssuingIT {
         IdKind.Bits last = new IdKind.Bits(0, 0);
         byte[] one =
             Connection.request("POST", "/generate", Map.of("Accept", "text/plain"), kind.one());
-        int count = kind == IdKind.MONOTONIC ? Scale.of(40, 200) : 1_000; // Each needs an fsync.
+        int count = kind == IdKind.MONOTONIC ? Scale.of(40, 200) : 1_000; // Each needs a quorum.
         for (int i = 0; i < count; i++) {
           String id = connections.get(i % 4).send(one).body().strip();
           IdKind.Bits bits = kind.bits(id);

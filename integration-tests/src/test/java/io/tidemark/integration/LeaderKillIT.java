@@ -55,7 +55,7 @@ final class LeaderKillIT {
     assertTrue(leader.generate(IdKind.SEQUENCE.one()).ok());
   }
 
-  /** Every ID in mode monotonic is a reservation that was proposed after the request arrived. */
+  /** Every ID in mode monotonic needs a leader that a majority confirmed after the request. */
   private static void awaitReservation(RealNode node) {
     Awaitility.await("a new reservation")
         .atMost(RealCluster.PATIENCE)

@@ -32,7 +32,7 @@ final class MembershipIT {
     begin();
     List<RealNode> all = cluster.everyone();
     try (Load load = Load.paced();
-        ReservationGaps gaps = new ReservationGaps(cluster.nodes())) {
+        ReservationGaps gaps = new ReservationGaps(cluster)) {
       cluster.nodes().forEach(node -> ask(load, node));
       load.start();
       cluster.nodes().forEach(node -> load.awaitMore(node, 200));

@@ -9,8 +9,8 @@ import java.util.concurrent.locks.LockSupport;
 
 /**
  * Makes reservations all the time, on the first of some nodes that answers, and measures the
- * longest time without one. Every ID in mode monotonic is a reservation that was proposed after the
- * ID was asked for.
+ * longest time without one. Its namespace reserves nothing in advance, so every ID is a
+ * reservation that was proposed after the ID was asked for.
  */
 final class ReservationGaps implements AutoCloseable {
 
@@ -21,8 +21,11 @@ final class ReservationGaps implements AutoCloseable {
   private volatile boolean stopping;
   private volatile long longestNanos;
 
-  ReservationGaps(List<RealNode> nodes) {
-    this.nodes.addAll(nodes);
+  ReservationGaps(RealCluster cluster) {
+    cluster.put(
+        "it-gaps",
+        "{\"kind\":\"sequence\",\"mode\":\"monotonic\",\"range_size_min\":1,\"range_size_max\":1}");
+    this.nodes.addAll(cluster.nodes());
     this.thread = Thread.ofVirtual().name("reservation-gaps").start(this::run);
   }
 
@@ -48,7 +51,7 @@ final class ReservationGaps implements AutoCloseable {
   private boolean reserves() {
     for (RealNode node : nodes) {
       try {
-        if (node.tryCall("POST", "/generate", Map.of(), IdKind.MONOTONIC.one()).ok()) {
+        if (node.tryCall("POST", "/generate", Map.of(), "{\"namespace\":\"it-gaps\"}").ok()) {
           return true;
         }
       } catch (IOException e) {

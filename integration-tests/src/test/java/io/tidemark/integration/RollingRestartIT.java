@@ -28,7 +28,7 @@ final class RollingRestartIT {
     try (Supervisor supervisor = new Supervisor(cluster);
         BalancedLoad load =
             new BalancedLoad(cluster.nodes(), IdKind.UUID7, IdKind.SNOWFLAKE, IdKind.SEQUENCE);
-        ReservationGaps gaps = new ReservationGaps(cluster.nodes())) {
+        ReservationGaps gaps = new ReservationGaps(cluster)) {
       for (int round = 0; round < ROUNDS; round++) {
         supervisor.restartAll();
       }

@@ -1,5 +1,8 @@
 package io.tidemark.jepsen.workload;
 
+import java.util.stream.Stream;
+import java.util.stream.IntStream;
+import java.util.concurrent.TimeUnit;
 import io.tidemark.jepsen.checker.Checker;
 import io.tidemark.jepsen.checker.Rising;
 import io.tidemark.jepsen.checker.Unique;
@@ -11,15 +14,19 @@ import java.util.function.Function;
 
 /**
  * Clients use and read {@code monotonic} sequences on all nodes concurrently, over HTTP and Redis.
- * One gets enough requests to come from the leader's memory. In the other, refs and raises keep
- * moving the mark.
+ * Refs and raises move the marks of all but one. A line is exact for minutes after a move, so they
+ * go to the next line every few seconds, which is then likely to have a range.
  */
 final class Monotonic implements Workload {
   private static final String PREFIX = "m-";
   private static final String RULE = "{\"kind\":\"sequence\",\"mode\":\"monotonic\"}";
   private static final String BUSY = PREFIX + "one";
-  private static final String MOVED = PREFIX + "two";
-  private static final List<Rule> NAMESPACES = List.of(new Rule(BUSY, RULE), new Rule(MOVED, RULE));
+  private static final int MOVED_LINES = 30;
+  private static final int LINE_SECONDS = 4;
+  private static final List<Rule> NAMESPACES =
+      Stream.concat(Stream.of(BUSY), IntStream.range(0, MOVED_LINES).mapToObj(Monotonic::moved))
+          .map(line -> new Rule(line, RULE))
+          .toList();
   private static final int COUNT_MAX = 20;
 
   @Override
@@ -34,7 +41,8 @@ final class Monotonic implements Workload {
 
   @Override
   public void step(Session session) {
-    String line = session.random().nextInt(3) == 0 ? MOVED : BUSY;
+    long seconds = TimeUnit.NANOSECONDS.toSeconds(System.nanoTime());
+    String line = session.random().nextInt(3) == 0 ? moved(seconds / LINE_SECONDS) : BUSY;
     int count = session.random().nextInt(1, COUNT_MAX + 1);
     int choice = session.random().nextInt(100);
     if (choice < 45) {
@@ -48,6 +56,10 @@ final class Monotonic implements Workload {
     } else {
       raise(session, line, count);
     }
+  }
+
+  private static String moved(long index) {
+    return PREFIX + "moved-" + Math.floorMod(index, MOVED_LINES);
   }
 
   private static CallResult read(Session session, String line) {

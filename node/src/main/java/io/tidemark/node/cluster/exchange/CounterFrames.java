@@ -24,6 +24,9 @@ public final class CounterFrames {
   /** The term of a sender that has no vote. */
   public static final long NO_TERM = -1;
 
+  /** Twice a full group with the longest names. It is decoded on an event loop. */
+  static final int REQUEST_BYTES_MAX = 512 << 10;
+
   private CounterFrames() {}
 
   /**

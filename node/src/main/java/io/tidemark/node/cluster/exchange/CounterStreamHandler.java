@@ -23,10 +23,14 @@ final class CounterStreamHandler extends ServerCall.Listener<Request> {
   /** How many groups of a stream may be in their round, or have an unsent response. */
   private static final int GROUPS_MAX = 64;
 
+  /** The heap that a request takes until it has a response. */
+  private static final int ITEM_BYTES = 1 << 10;
+
   private final ServerCall<Request, Response> call;
   private final Metadata headers;
   private final CounterExchange exchange;
   private final PeerIdentity identity;
+  private final IssuerCallLimit issuers;
   private final boolean isFromIssuer;
 
   /** The member that the connection's certificate names; null without TLS. */
@@ -39,25 +43,33 @@ final class CounterStreamHandler extends ServerCall.Listener<Request> {
       ServerCall<Request, Response> call,
       Metadata headers,
       CounterExchange exchange,
-      PeerIdentity identity) {
+      PeerIdentity identity,
+      IssuerCallLimit issuers) {
     this.call = call;
     this.headers = headers;
     this.exchange = exchange;
     this.identity = identity;
+    this.issuers = issuers;
     this.isFromIssuer = PeerTransport.isFromIssuer(call.getAttributes());
     this.certified = PeerTransport.callerOf(call.getAttributes()).orElse(null);
   }
 
-  static ServerCallHandler<Request, Response> of(PeerExchange peers, PeerIdentity identity) {
+  static ServerCallHandler<Request, Response> of(
+      PeerExchange peers, PeerIdentity identity, IssuerCallLimit issuers) {
     return (call, headers) -> {
       CounterExchange exchange = peers.counters();
       if (exchange == null) {
         call.close(Status.UNAVAILABLE.withDescription("Raft is not running yet"), new Metadata());
         return new ServerCall.Listener<>() {};
       }
+      var handler = new CounterStreamHandler(call, headers, exchange, identity, issuers);
+      if (handler.isFromIssuer && !issuers.tryAcquire(IssuerCallLimit.CALL_BYTES)) {
+        call.close(IssuerCallLimit.FULL, new Metadata());
+        return new ServerCall.Listener<>() {};
+      }
       call.sendHeaders(new Metadata());
       call.request(GROUPS_MAX);
-      return new CounterStreamHandler(call, headers, exchange, identity);
+      return handler;
     };
   }
 
@@ -76,11 +88,23 @@ final class CounterStreamHandler extends ServerCall.Listener<Request> {
     if (group.isEmpty()) {
       round = CompletableFuture.completedFuture(null);
     } else if (isFromIssuer || request.term() == CounterFrames.NO_TERM) {
-      round = exchange.send(group);
+      round = sendForIssuer(group);
     } else {
       round = exchange.serve(group, voteOf(request));
     }
     var _ = round.whenComplete((_, _) -> respond(request.id(), group));
+  }
+
+  /** Declines a group that doesn't fit the issuers' share of the heap. */
+  private CompletableFuture<?> sendForIssuer(List<CounterCall> group) {
+    if (!issuers.tryAcquire(group.size() * ITEM_BYTES)) {
+      group.forEach(CounterCall::decline);
+      return CompletableFuture.completedFuture(null);
+    }
+    for (CounterCall each : group) {
+      var _ = each.response().thenRun(() -> issuers.release(ITEM_BYTES));
+    }
+    return exchange.send(group);
   }
 
   /** A process that was removed, or a name that the certificate lacks, has no vote. */
@@ -131,7 +155,16 @@ final class CounterStreamHandler extends ServerCall.Listener<Request> {
   }
 
   @Override
-  public synchronized void onCancel() {
+  public void onCancel() {
+    onComplete();
+  }
+
+  /** gRPC ends each call with either this or {@link #onCancel}. */
+  @Override
+  public synchronized void onComplete() {
     closed = true;
+    if (isFromIssuer) {
+      issuers.release(IssuerCallLimit.CALL_BYTES);
+    }
   }
 }

@@ -96,8 +96,8 @@ public final class ExchangeService {
     addMethod(builder, PeerRpc.REPORT_TRAFFIC, exchange);
     addMethod(builder, PeerRpc.REPORT_ARCHIVE, exchange);
     addMethod(builder, PeerRpc.PROBE_STORE, exchange);
-    builder.addMethod(PeerRpc.COUNTERS, CounterStreamHandler.of(exchange, identity));
     IssuerCallLimit issuers = new IssuerCallLimit(Runtime.getRuntime().maxMemory() / 4);
+    builder.addMethod(PeerRpc.COUNTERS, CounterStreamHandler.of(exchange, identity, issuers));
     builder.addMethod(issuers.define(PeerRpc.ISSUER_PROPOSE, exchange));
     builder.addMethod(issuers.define(PeerRpc.ISSUER_POLL, exchange));
     builder.addMethod(issuers.define(PeerRpc.ISSUER_WATCH, exchange));

@@ -33,7 +33,7 @@ final class IssuerCallLimit {
   /** A proposal has no such list, only an encoded entry. */
   private static final int DECODED_ENTRY_BYTES_MAX = 8;
 
-  private static final Status FULL =
+  static final Status FULL =
       Status.RESOURCE_EXHAUSTED.withDescription(
           "requests of issuers fill their share of this member's heap; retry later");
 
@@ -63,6 +63,15 @@ final class IssuerCallLimit {
     return ServerMethodDefinition.create(
         method.toBuilder(UNDECODED, method.getResponseMarshaller()).build(),
         (call, _) -> new Call<>(call, rpc, exchange).start());
+  }
+
+  /** Counts bytes until they are {@linkplain #release released}, unless they don't fit. */
+  boolean tryAcquire(int bytes) {
+    return freeBytes.tryAcquire(bytes);
+  }
+
+  void release(int bytes) {
+    freeBytes.release(bytes);
   }
 
   private static final class FullException extends RuntimeException {

@@ -148,7 +148,7 @@ public final class PeerRpc<Q, A> {
       describe(
           "Counters",
           MethodType.BIDI_STREAMING,
-          CounterFrames.Request.class,
+          new CborMarshaller<>(CounterFrames.Request.class, CounterFrames.REQUEST_BYTES_MAX),
           CounterFrames.Response.class);
 
   private final MethodDescriptor<Q, A> descriptor;
@@ -159,16 +159,16 @@ public final class PeerRpc<Q, A> {
       Class<Q> request,
       Class<A> response,
       BiFunction<PeerExchange, Q, CompletableFuture<A>> handler) {
-    this.descriptor = describe(name, MethodType.UNARY, request, response);
+    this.descriptor = describe(name, MethodType.UNARY, new CborMarshaller<>(request), response);
     this.handler = handler;
   }
 
   private static <Q, A> MethodDescriptor<Q, A> describe(
-      String name, MethodType type, Class<Q> request, Class<A> response) {
+      String name, MethodType type, CborMarshaller<Q> request, Class<A> response) {
     return MethodDescriptor.<Q, A>newBuilder()
         .setType(type)
         .setFullMethodName(MethodDescriptor.generateFullMethodName(SERVICE, name))
-        .setRequestMarshaller(new CborMarshaller<>(request))
+        .setRequestMarshaller(request)
         .setResponseMarshaller(new CborMarshaller<>(response))
         .build();
   }
@@ -181,7 +181,13 @@ public final class PeerRpc<Q, A> {
     return handler.apply(exchange, request);
   }
 
-  private record CborMarshaller<T>(Class<T> type) implements MethodDescriptor.Marshaller<T> {
+  private record CborMarshaller<T>(Class<T> type, int bytesMax)
+      implements MethodDescriptor.Marshaller<T> {
+    /** For a message that only gRPC's limit bounds. */
+    CborMarshaller(Class<T> type) {
+      this(type, Integer.MAX_VALUE);
+    }
+
 
     @Override
     public InputStream stream(T value) {
@@ -199,7 +205,11 @@ public final class PeerRpc<Q, A> {
     public T parse(InputStream stream) {
       try {
         // Jackson would stop before the end of the stream, where the checksum is verified.
-        return CBOR.readValue(stream.readAllBytes(), type);
+        byte[] bytes = stream.readNBytes(bytesMax);
+        if (stream.read() >= 0) {
+          throw new IOException("it has more than %d bytes".formatted(bytesMax));
+        }
+        return CBOR.readValue(bytes, type);
       } catch (IOException | JacksonException e) {
         throw Status.INVALID_ARGUMENT
             .withDescription("malformed " + type.getName())

@@ -53,6 +53,9 @@ final class LeaderCounter {
   /** From the next value to the last known mark. */
   private IdRange held = UNKNOWN;
 
+  /** The last range that a raise has released. Reads report it until the mark moves. */
+  private IdRange released = UNKNOWN;
+
   private long heldNumber;
   private long heldGeneration;
   private boolean reserving;
@@ -152,11 +155,12 @@ final class LeaderCounter {
         }
         case Release release -> {
           if (held.first() < release.limit()) {
+            released = held.count() > 0 ? held : released;
             drop();
             ahead.markMoved(ticker.nanos());
           }
         }
-        case Read _ -> {}
+        case Read _ -> range = released.end() == held.end() ? released : held;
       }
       queue.remove();
       CounterValues values = new CounterValues(range, replicatedMillis);

@@ -25,7 +25,7 @@ import java.util.Set;
 import java.util.function.Function;
 
 /** Shows and ends the holds that a restore puts on namespaces. */
-record Holds(ClusterState state, LineEnds ends) {
+record Holds(ClusterState state, LineEnds ends, LeaderRanges leader) {
 
   Hold page(RequestContext context, NamespaceName name, int limit, Optional<String> pageToken) {
     return state
@@ -52,6 +52,15 @@ record Holds(ClusterState state, LineEnds ends) {
         state.readLocal(
             view -> after.stream().map(id -> LastId.parse(view, namespace, id)).toList());
     List<LineEnd> lines = state.readLocal(view -> checked(view, namespace, lasts));
+    for (LastId last : lasts) {
+      // The leader holds a range only of a line that isn't on hold, and its mark is then ahead.
+      if (leader
+          .unissued(namespace, last.span().label())
+          .filter(range -> range.first() < last.mark())
+          .isPresent()) {
+        throw notOnHold(namespace, last);
+      }
+    }
     if (dryRun) {
       return lines;
     }
@@ -79,14 +88,14 @@ record Holds(ClusterState state, LineEnds ends) {
       LineKey key = Lines.key(view, namespace, last.series(), last.span().label());
       LineRecord line = key == null ? null : view.table(LineRecord.TABLE).get(key);
       long mark = line == null ? 0 : line.highWaterMark();
-      if (held ? mark > last.mark() : mark < last.mark()) {
+      if (!held && mark < last.mark()) {
+        throw notOnHold(namespace, last);
+      }
+      if (held && mark > last.mark()) {
         throw ProblemException.refused(
             Problem.Code.MARK_NOT_RAISED,
-            held
-                ? "%s is not the last ID of its line, whose next value is already %d; give a later ID, or leave it out"
-                    .formatted(last.id(), mark)
-                : "%s is not on hold, so resuming does not move it past %s; use POST /v1/namespaces/%s/continue"
-                    .formatted(namespace.name(), last.id(), namespace.name()));
+            "%s is not the last ID of its line, whose next value is already %d; give a later ID, or leave it out"
+                .formatted(last.id(), mark));
       }
       String invalid =
           held
@@ -97,5 +106,12 @@ record Holds(ClusterState state, LineEnds ends) {
       }
     }
     return lasts.stream().map(last -> ends.after(view, namespace, last, last.mark())).toList();
+  }
+
+  private static ProblemException notOnHold(NamespaceRecord namespace, LastId last) {
+    return ProblemException.refused(
+        Problem.Code.MARK_NOT_RAISED,
+        "%s is not on hold, so resuming does not move it past %s; use POST /v1/namespaces/%s/continue"
+            .formatted(namespace.name(), last.id(), namespace.name()));
   }
 }

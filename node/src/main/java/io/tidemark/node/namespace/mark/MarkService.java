@@ -94,7 +94,7 @@ public final class MarkService {
     this.wall = wall;
     this.printing = printing;
     this.ends = new LineEnds(printing);
-    this.holds = new Holds(state, ends);
+    this.holds = new Holds(state, ends, leader);
     this.patterns = new PatternResumes(commands, state, ends);
   }
 
@@ -336,7 +336,8 @@ public final class MarkService {
   }
 
   /**
-   * Continues one line after the last ID that another system issued. Repeatable.
+   * Continues one line after the last ID that another system issued. Repeatable, unless the ID is
+   * within the leader's range: the mark then moves past that range, and a repeat is refused.
    *
    * @param reason shown in the gap report; may be empty
    */

@@ -1,5 +1,8 @@
 package io.tidemark.node.cluster.exchange;
 
+import org.apache.ratis.thirdparty.io.grpc.StatusRuntimeException;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import java.util.Collections;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -91,6 +94,16 @@ class CounterStreamTest {
     assertFalse(group.get(0).response().isDone());
     arrival.group().get(0).serve(VALUES);
     assertEquals(Optional.of(VALUES), group.get(0).response().get());
+  }
+
+  @Test
+  void anOversizedGroupIsNotDecoded() {
+    var item = CounterFrames.Item.of(new CounterRequest.Read(TestingNode.key("a"), PeriodLabel.NONE));
+    var frame =
+        PeerRpc.COUNTERS.streamRequest(
+            new CounterFrames.Request(1, TERM, Collections.nCopies(100_000, item)));
+
+    assertThrows(StatusRuntimeException.class, () -> PeerRpc.COUNTERS.parseRequest(frame));
   }
 
   @Test

@@ -1,5 +1,6 @@
 package io.tidemark.node.namespace.mark;
 
+import java.util.List;
 import static io.tidemark.node.issue.TestingNode.problemOf;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -77,6 +78,25 @@ class LeaderRangesTest {
     assertEquals(last + 1, take(1));
     assertEquals(Long.toString(mark + 1), nextIdAfter(last + 5));
     assertEquals(mark + 1, take(1));
+  }
+
+  @Test
+  void resumingAfterAnIdThatTheLeaderWouldStillIssueIsRefused() {
+    marks.resume(ANYONE, orders.name(), List.of(Long.toString(last)), true);
+
+    List<String> ahead = List.of(Long.toString(last + 1));
+    assertEquals(
+        Problem.Code.MARK_NOT_RAISED,
+        problemOf(() -> marks.resume(ANYONE, orders.name(), ahead, false)).code());
+  }
+
+  @Test
+  void aReleasedRangeIsReportedUntilTheMarkMoves() {
+    counters.submit(new CounterRequest.Release(orders.key(), PeriodLabel.NONE, mark)).join();
+    assertEquals(last + 1, marks.unissued(orders).orElseThrow().first());
+
+    assertEquals(mark, take(1));
+    assertEquals(Optional.empty(), marks.unissued(orders));
   }
 
   @Test
