@@ -70,11 +70,12 @@ final class VoteRule {
   }
 
   /** A leader refuses a candidate that it doesn't know, and tells a removed one to stop. */
-  private static boolean ratisDecides(RaftServer.Division division, RaftPeerId candidate) {
+  private boolean ratisDecides(RaftServer.Division division, RaftPeerId candidate) {
     DivisionInfo info = division.getInfo();
     return info.isLeader()
         || (info.getLifeCycleState() == LifeCycle.State.RUNNING
             && !info.isListener()
+            && admission.precedes(division.getRaftConf())
             && ElectionRole.isVoter(division.getRaftConf(), division.getId())
             && ElectionRole.isVoter(division.getRaftConf(), candidate));
   }

@@ -1,5 +1,9 @@
 package io.tidemark.node.cluster.member;
 
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.Executor;
+import java.util.concurrent.CompletableFuture;
 import io.tidemark.core.fault.Fault;
 import io.tidemark.core.fault.FaultHandler;
 import io.tidemark.core.state.ClusterRecord;
@@ -23,15 +27,20 @@ import java.util.TreeMap;
  * <ol>
  *   <li>A joining node becomes a member with the first configuration after its admission that
  *       contains it. Older configurations in the log refer to an earlier member of the same name.
- *   <li>A member halts when a later configuration omits it.
+ *   <li>A member halts when a later configuration omits it. The first such is joint, and an
+ *       election under it can need this member's vote, so it waits a moment unless it is dismissed.
  * </ol>
  */
 final class MembershipWatch {
+
+  private static final Executor AFTER_AN_ELECTION =
+      CompletableFuture.delayedExecutor(5, TimeUnit.SECONDS);
 
   private final DataDirectory directory;
   private final AddressBook addressBook;
   private final FaultHandler faults;
   private final PeerTransport transport;
+  private final AtomicBoolean halting = new AtomicBoolean();
 
   MembershipWatch(
       DataDirectory directory,
@@ -56,7 +65,7 @@ final class MembershipWatch {
       if (identity.phase() == Identity.Phase.FORMED
           && members.index() > identity.members().index()
           && !members.contains(identity.node())) {
-        halt(identity, members.index());
+        haltSoon(identity, members.index());
       }
     } catch (IOException e) {
       faults.halt(
@@ -92,7 +101,13 @@ final class MembershipWatch {
         && peer.membersIndex() > identity.members().index()
         && !String.valueOf(identity.members().peers().get(identity.node()))
             .equals(peer.peers().get(identity.node().value()))) {
-      halt(identity, peer.membersIndex());
+      haltSoon(identity, peer.membersIndex());
+    }
+  }
+
+  private void haltSoon(Identity identity, long membersIndex) {
+    if (!halting.getAndSet(true)) {
+      AFTER_AN_ELECTION.execute(() -> halt(identity, membersIndex));
     }
   }
 
