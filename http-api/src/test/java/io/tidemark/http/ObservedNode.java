@@ -119,7 +119,7 @@ public final class ObservedNode implements NodeServices, AutoCloseable {
     real.commit(
         RequestContext.ofNode(),
         new NamespaceCommand.PutNamespace(
-            new NamespaceName(name), rule, Precondition.none(), false));
+            new NamespaceName(name), rule, Precondition.none(), false, false));
   }
 
   /** Deletes a namespace, as another client would. */

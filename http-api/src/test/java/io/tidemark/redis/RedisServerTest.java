@@ -122,7 +122,7 @@ final class RedisServerTest {
     node.commit(
         RequestContext.ofNode(),
         new NamespaceCommand.PutNamespace(
-            new NamespaceName("a"), NamespaceRule.of(rule), Precondition.none(), false));
+            new NamespaceName("a"), NamespaceRule.of(rule), Precondition.none(), false, false));
     HostPort address = freeAddress();
     RedisServer server = start(address, null);
     try (Socket first = new Socket(address.host(), address.port());

@@ -42,6 +42,7 @@ import io.tidemark.core.register.ImportRow;
 import io.tidemark.core.register.RegisterCommand;
 import io.tidemark.core.register.RegisterOutcome;
 import io.tidemark.core.state.Tables;
+import io.tidemark.core.transaction.IssueScope;
 import io.tidemark.core.transaction.TransactionCommand;
 import io.tidemark.core.transaction.TransactionOutcome;
 import io.tidemark.core.value.DocumentDetails;
@@ -280,7 +281,8 @@ public final class RandomTraffic {
             0,
             ref,
             random.nextBoolean() ? "" : nextId(),
-            oneOf(List.of(ImportRow.State.values())));
+            oneOf(List.of(ImportRow.State.values())),
+            "");
     return switch (random.nextInt(6)) {
       case 0 ->
           new IdempotentCommand.BindId(
@@ -300,7 +302,9 @@ public final class RandomTraffic {
               value.value(),
               GapRecord.Cause.EXTERNAL,
               "");
-      default -> new RegisterCommand.Import(name, generation, List.of(row));
+      default ->
+          new RegisterCommand.Import(
+              name, generation, List.of(row), false, IssueScope.UNSTATED, false);
     };
   }
 

@@ -42,7 +42,7 @@ public final class TestCommands {
   /** Creates the command without the {@code neverIssued} assertion. */
   public static NamespaceCommand.PutNamespace putNamespace(
       NamespaceName namespace, NamespaceRule rule, Precondition precondition) {
-    return new NamespaceCommand.PutNamespace(namespace, rule, precondition, false);
+    return new NamespaceCommand.PutNamespace(namespace, rule, precondition, false, false);
   }
 
   /** Reserves from the only line of a namespace that never resets. */

@@ -75,7 +75,8 @@ final class AccessSamples {
           List.of("RS256", "ES256"),
           List.of("repo:acme/*"),
           "https://id.example.com/keys",
-          GRANTS);
+          GRANTS,
+          RequiredClaims.NONE);
 
   static final TokenIssuerRecord ISSUER_RECORD =
       new TokenIssuerRecord(
@@ -100,7 +101,8 @@ final class AccessSamples {
           true);
 
   static final Command PUT_CLAIMS =
-      new TokenCommand.PutTokenIssuer(ISSUER, ISSUER_WITH_CLAIMS.trusted(), ISSUER_RECORD.keys());
+      new TokenCommand.PutTokenIssuer(
+          ISSUER, ISSUER_WITH_CLAIMS.trusted(), ISSUER_RECORD.keys(), false, false);
 
   static final Command REMOVE_CLAIMS =
       new TokenCommand.PutTokenIssuer(ISSUER, TRUSTED, ISSUER_RECORD.keys(), true, false);
@@ -128,7 +130,7 @@ final class AccessSamples {
         new AccessCommand.PutTenant(Samples.TENANT, LIMITS),
         new AccessCommand.DeleteTenant(Samples.TENANT),
         new TokenCommand.RegisterSigningKey(KEY, SIGNING_KEY_RECORD.publicKey()),
-        new TokenCommand.PutTokenIssuer(ISSUER, TRUSTED, ISSUER_RECORD.keys()),
+        new TokenCommand.PutTokenIssuer(ISSUER, TRUSTED, ISSUER_RECORD.keys(), false, false),
         new TokenCommand.DeleteTokenIssuer(ISSUER),
         new TokenCommand.RenewTokenIssuerKeys(ISSUER, 4, ISSUER_RECORD.keys()));
   }

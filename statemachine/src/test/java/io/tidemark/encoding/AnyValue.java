@@ -113,7 +113,7 @@ final class AnyValue {
       case 5 -> TestCommands.releaseWorker(worker(), number());
       case 6 ->
           new NamespaceCommand.PutNamespace(
-              namespace(), rule(), precondition(), random.nextBoolean());
+              namespace(), rule(), precondition(), random.nextBoolean(), false);
       case 7 -> new NamespaceCommand.DeleteNamespace(namespace(), precondition());
       case 8 -> new LineCommand.SealRange(number(), label(), number(), number());
       default -> new LineCommand.RaiseHighWaterMark(namespace(), label(), number(), period());

@@ -314,7 +314,7 @@ final class GoldenFilesTest {
         entry(
             "entry-put-never-issued",
             new NamespaceCommand.PutNamespace(
-                Samples.ORDERS, Samples.RULE, new Precondition.Absent(), true)));
+                Samples.ORDERS, Samples.RULE, new Precondition.Absent(), true, false)));
     addRow(
         goldens,
         TableEncoding.NAMESPACES,

@@ -108,7 +108,7 @@ final class RegisterSamples {
       new RegisterCommand.Import(
           Samples.ORDERS,
           4,
-          List.of(new ImportRow(VALUE, 0, "order-17", "", ImportRow.State.ISSUED)),
+          List.of(new ImportRow(VALUE, 0, "order-17", "", ImportRow.State.ISSUED, "")),
           true,
           IssueScope.ALL,
           true);
@@ -133,16 +133,17 @@ final class RegisterSamples {
 
   static Command closing(Closing closing) {
     return new NamespaceCommand.PutNamespace(
-        Samples.ORDERS, Samples.RULE.withClosing(closing), Precondition.none(), false);
+        Samples.ORDERS, Samples.RULE.withClosing(closing), Precondition.none(), false, false);
   }
 
   static Map<String, Command> commands() {
     List<ImportRow> rows =
         Stream.of(ImportRow.State.values())
-            .map(state -> new ImportRow(VALUE, 5, "order-17", "t-1", state))
+            .map(state -> new ImportRow(VALUE, 5, "order-17", "t-1", state, ""))
             .toList();
     return Map.of(
-        "import", new RegisterCommand.Import(Samples.ORDERS, 4, rows),
+        "import",
+            new RegisterCommand.Import(Samples.ORDERS, 4, rows, false, IssueScope.UNSTATED, false),
         "resume", new RegisterCommand.Resume(Samples.ORDERS, 4, List.of(VALUE)),
         "skip",
             new LineCommand.SkipValues(
@@ -154,7 +155,7 @@ final class RegisterSamples {
                 348,
                 GapRecord.Cause.EXTERNAL,
                 "moved in"),
-        "bind-id", new IdempotentCommand.BindId("order-17", Samples.ORDERS, ID),
+        "bind-id", new IdempotentCommand.BindId("order-17", Samples.ORDERS, ID, null),
         "cancel-ref", new IdempotentCommand.CancelRef(Samples.ORDERS, HASH, "wrong customer"),
         "reserve",
             new LineCommand.ReserveRange(Samples.ORDERS, 4, LABEL, 1, 3, PERIOD, false, DETAILS),
@@ -183,7 +184,7 @@ final class RegisterSamples {
             .withNumbering(new Numbering(0, false, false, List.of("MH", "KA"), 16));
     return Map.of(
         "import-update",
-        new RegisterCommand.Import(Samples.ORDERS, 4, rows, true, IssueScope.ALL),
+        new RegisterCommand.Import(Samples.ORDERS, 4, rows, true, IssueScope.ALL, false),
         "cancel-value",
         new RegisterCommand.CancelValue(Samples.ORDERS, "cus_aB3x", LABEL, 347, "returned"),
         "cancel-id",
@@ -222,7 +223,7 @@ final class RegisterSamples {
 
   static List<Outcome> outcomes() {
     return List.of(
-        new RegisterOutcome.Imported(497, 3),
+        new RegisterOutcome.Imported(497, 3, 0, 0),
         new RegisterOutcome.Resumed(true),
         new LineOutcome.RangeReserved(11, LABEL, RANGE, 4, PERIOD, DETAILS));
   }

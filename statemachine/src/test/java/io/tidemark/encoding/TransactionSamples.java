@@ -156,7 +156,13 @@ final class TransactionSamples {
 
   private static GapRecord gap(GapRecord.Cause cause) {
     return new GapRecord(
-        1_015, cause, "zurückgeschickt", 1_800_000_000_456L, "key:cxwk7qccmf3984eq", KEY.id());
+        1_015,
+        cause,
+        "zurückgeschickt",
+        1_800_000_000_456L,
+        "key:cxwk7qccmf3984eq",
+        KEY.id(),
+        DocumentDetails.NONE);
   }
 
   static List<Command> commands() {

@@ -132,7 +132,7 @@ final class RegisterWorkload {
               .map(
                   row ->
                       new ImportRow(
-                          row.number(), row.epoch(), row.ref(), "", ImportRow.State.ISSUED))
+                          row.number(), row.epoch(), row.ref(), "", ImportRow.State.ISSUED, ""))
               .toList();
       return new RegisterCommand.Import(
           namespace.id(), generation, issued, true, IssueScope.UNSTATED, true);
@@ -140,7 +140,7 @@ final class RegisterWorkload {
     List<ImportRow> rows = rows(namespace);
     lastImports.put(namespace, rows);
     return new RegisterCommand.Import(
-        namespace.id(), generation, rows, chance.percent(50), IssueScope.UNSTATED);
+        namespace.id(), generation, rows, chance.percent(50), IssueScope.UNSTATED, false);
   }
 
   private Closing closing() {
@@ -200,7 +200,8 @@ final class RegisterWorkload {
                 1,
                 lost.ref(),
                 "",
-                chance.percent(20) ? ImportRow.State.CANCELLED : ImportRow.State.UNSTATED));
+                chance.percent(20) ? ImportRow.State.CANCELLED : ImportRow.State.UNSTATED,
+                ""));
       }
     }
     int foreign = chance.between(rows.isEmpty() ? 1 : 0, 2);
@@ -208,7 +209,8 @@ final class RegisterWorkload {
       int ref = chance.between(1, 2 * REFS);
       ForeignValue number = namespace.value(foreignValue(namespace), details(series(ref)));
       rows.add(
-          new ImportRow(number, 1, ref(ref), "", chance.oneOf(List.of(ImportRow.State.values()))));
+          new ImportRow(
+              number, 1, ref(ref), "", chance.oneOf(List.of(ImportRow.State.values())), ""));
     }
     return rows;
   }

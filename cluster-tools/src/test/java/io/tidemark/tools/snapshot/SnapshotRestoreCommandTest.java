@@ -128,6 +128,7 @@ final class SnapshotRestoreCommandTest {
                 new NamespaceName(rule.getKey()),
                 NamespaceRule.of(rule.getValue()),
                 Precondition.none(),
+                false,
                 false));
       }
       store.read(view -> SnapshotFile.write(view, file));
@@ -399,7 +400,10 @@ final class SnapshotRestoreCommandTest {
       NamespaceName name = new NamespaceName("webshop");
       NamespaceRule rule =
           NamespaceRule.of(SequenceRule.DEFAULT.withTemplate("W{seq:1}", Reset.NONE, "UTC"));
-      apply(store, 10, new NamespaceCommand.PutNamespace(name, rule, Precondition.none(), false));
+      apply(
+          store,
+          10,
+          new NamespaceCommand.PutNamespace(name, rule, Precondition.none(), false, false));
       apply(
           store,
           11,
@@ -490,7 +494,7 @@ final class SnapshotRestoreCommandTest {
         store,
         index,
         tenant,
-        new NamespaceCommand.PutNamespace(invoices, rule, Precondition.none(), false));
+        new NamespaceCommand.PutNamespace(invoices, rule, Precondition.none(), false, false));
     apply(
         store,
         index + 1,

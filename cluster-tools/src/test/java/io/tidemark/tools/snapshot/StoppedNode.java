@@ -83,7 +83,11 @@ final class StoppedNode {
     incarnation = new IncarnationNumber(1);
     append(
         new NamespaceCommand.PutNamespace(
-            INVOICES, NamespaceRule.of(SequenceRule.DEFAULT), new Precondition.None(), false));
+            INVOICES,
+            NamespaceRule.of(SequenceRule.DEFAULT),
+            new Precondition.None(),
+            false,
+            false));
   }
 
   DataDirectory open() throws StartRefusedException {

@@ -11,6 +11,7 @@ import io.tidemark.access.Grant;
 import io.tidemark.access.Grants;
 import io.tidemark.access.Role;
 import io.tidemark.core.access.AccessCommand;
+import io.tidemark.core.access.RequiredClaims;
 import io.tidemark.core.access.Restrictions;
 import io.tidemark.core.access.TenantLimits;
 import io.tidemark.core.access.TokenIssuer;
@@ -173,7 +174,13 @@ final class DelegationTest {
   private void trust(RequestContext context) {
     TokenIssuer login =
         new TokenIssuer(
-            "https://id.example.com", "ids", List.of("ES256"), List.of(), "", grants(Role.ADMIN));
+            "https://id.example.com",
+            "ids",
+            List.of("ES256"),
+            List.of(),
+            "",
+            grants(Role.ADMIN),
+            RequiredClaims.NONE);
     String keys = SigningKey.generate(cluster.root.id(), random).publicKey();
     issuers.put(
         context, LOGIN, login, "{\"keys\":[%s]}".formatted(keys), TokenIssuerService.Omitted.NONE);

@@ -14,6 +14,7 @@ import io.tidemark.access.Grant;
 import io.tidemark.access.Grants;
 import io.tidemark.access.Role;
 import io.tidemark.core.access.AccessCommand;
+import io.tidemark.core.access.RequiredClaims;
 import io.tidemark.core.access.TenantLimits;
 import io.tidemark.core.access.TokenIssuer;
 import io.tidemark.core.access.TokenIssuerName;
@@ -251,7 +252,7 @@ final class DeletedTenantTest {
     tokenIssuers.put(
         new RequestContext(root.caller().in(tenant), "r"),
         new TokenIssuerName(name),
-        new TokenIssuer(ISSUER, name, List.of("RS256"), List.of(), "", admin),
+        new TokenIssuer(ISSUER, name, List.of("RS256"), List.of(), "", admin, RequiredClaims.NONE),
         new JWKSet(key).toString(),
         TokenIssuerService.Omitted.NONE);
   }

@@ -20,6 +20,7 @@ import io.tidemark.access.Grant;
 import io.tidemark.access.Grants;
 import io.tidemark.access.Permission;
 import io.tidemark.access.Role;
+import io.tidemark.core.access.RequiredClaims;
 import io.tidemark.core.access.TokenIssuer;
 import io.tidemark.core.access.TokenIssuerName;
 import io.tidemark.node.access.AccessControlService.Propagation;
@@ -85,7 +86,8 @@ final class ExternalTokensTest {
             List.of("RS256"),
             List.of("repo:acme/*"),
             keysFrom,
-            new Grants(List.of(new Grant(Role.ISSUER)))),
+            new Grants(List.of(new Grant(Role.ISSUER))),
+            RequiredClaims.NONE),
         "",
         TokenIssuerService.Omitted.NONE);
   }

@@ -194,7 +194,9 @@ final class TokenClaimsTest {
                 "",
                 grants(Role.ISSUER),
                 new RequiredClaims(new TreeMap<>())),
-            PublishedKeys.in(new JWKSet(trustedKey).toString())));
+            PublishedKeys.in(new JWKSet(trustedKey).toString()),
+            false,
+            false));
     cluster.node.setFeatureLevel(FeatureLevel.LATEST);
     cluster.byRoot(
         new TokenCommand.RenewTokenIssuerKeys(

@@ -18,6 +18,7 @@ import io.tidemark.access.Grant;
 import io.tidemark.access.Grants;
 import io.tidemark.access.Role;
 import io.tidemark.core.access.AccessCommand;
+import io.tidemark.core.access.RequiredClaims;
 import io.tidemark.core.access.TokenCommand;
 import io.tidemark.core.access.TokenIssuer;
 import io.tidemark.core.access.TokenIssuerName;
@@ -71,9 +72,11 @@ final class TokenKeyRotationTest {
               List.of("RS256"),
               List.of(name),
               ISSUER + "/keys",
-              new Grants(List.of(new Grant(Role.ISSUER))));
+              new Grants(List.of(new Grant(Role.ISSUER))),
+              RequiredClaims.NONE);
       cluster.byRoot(
-          new TokenCommand.PutTokenIssuer(new TokenIssuerName(name), trusted, published(first)));
+          new TokenCommand.PutTokenIssuer(
+              new TokenIssuerName(name), trusted, published(first), false, false));
     }
   }
 

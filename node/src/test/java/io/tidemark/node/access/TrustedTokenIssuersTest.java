@@ -13,6 +13,7 @@ import io.tidemark.access.Grant;
 import io.tidemark.access.Grants;
 import io.tidemark.access.Role;
 import io.tidemark.core.access.AccessCommand;
+import io.tidemark.core.access.RequiredClaims;
 import io.tidemark.core.access.TenantLimits;
 import io.tidemark.core.access.TokenCommand;
 import io.tidemark.core.access.TokenIssuer;
@@ -69,7 +70,13 @@ final class TrustedTokenIssuersTest {
   private static TokenIssuer trusted(Role role, String keysFrom, String... subjects) {
     Grants grants = new Grants(List.of(new Grant(role)));
     return new TokenIssuer(
-        ISSUER, "tidemark", List.of("RS256"), List.of(subjects), keysFrom, grants);
+        ISSUER,
+        "tidemark",
+        List.of("RS256"),
+        List.of(subjects),
+        keysFrom,
+        grants,
+        RequiredClaims.NONE);
   }
 
   private Changed<Entry> put(String name, Role role, String subject, String jwks) {
@@ -89,7 +96,7 @@ final class TrustedTokenIssuersTest {
         .proposer
         .propose(
             new TokenCommand.PutTokenIssuer(
-                new TokenIssuerName(name), trusted, PublishedKeys.in(jwks(1))),
+                new TokenIssuerName(name), trusted, PublishedKeys.in(jwks(1)), false, false),
             new RequestContext(cluster.rootContext().caller().in(tenant), "r"))
         .join();
     cluster.node.setFeatureLevel(FeatureLevel.LATEST);

@@ -18,6 +18,7 @@ import io.tidemark.core.issuer.IssuerCommand;
 import io.tidemark.core.line.ForeignValue;
 import io.tidemark.core.register.ImportRow;
 import io.tidemark.core.register.RegisterCommand;
+import io.tidemark.core.transaction.IssueScope;
 import io.tidemark.core.value.DocumentDetails;
 import io.tidemark.core.value.IncarnationNumber;
 import io.tidemark.core.value.LogPosition;
@@ -55,9 +56,16 @@ final class FairnessTest {
           0,
           "ref",
           "",
-          ImportRow.State.ISSUED);
+          ImportRow.State.ISSUED,
+          "");
   private static final Command IMPORT =
-      new RegisterCommand.Import(new NamespaceName("a"), 1, Collections.nCopies(500, ROW));
+      new RegisterCommand.Import(
+          new NamespaceName("a"),
+          1,
+          Collections.nCopies(500, ROW),
+          false,
+          IssueScope.UNSTATED,
+          false);
 
   private final ArrayDeque<Sent> sent = new ArrayDeque<>();
   private final TestingClock clock = new TestingClock();

@@ -23,7 +23,7 @@ public final class TestCommands {
   /** Creates the command without the {@code neverIssued} assertion. */
   public static NamespaceCommand.PutNamespace putNamespace(
       NamespaceName namespace, NamespaceRule rule, Precondition precondition) {
-    return new NamespaceCommand.PutNamespace(namespace, rule, precondition, false);
+    return new NamespaceCommand.PutNamespace(namespace, rule, precondition, false, false);
   }
 
   /** Raises the only mark of a namespace that never resets. */

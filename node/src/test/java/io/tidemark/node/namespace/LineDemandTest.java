@@ -17,6 +17,7 @@ import io.tidemark.core.namespace.SequenceMode;
 import io.tidemark.core.namespace.SequenceRule;
 import io.tidemark.core.register.ImportRow;
 import io.tidemark.core.register.RegisterCommand;
+import io.tidemark.core.transaction.IssueScope;
 import io.tidemark.core.transaction.TransactionAttempts;
 import io.tidemark.core.value.DocumentDetails;
 import io.tidemark.core.value.FeatureLevel;
@@ -92,8 +93,11 @@ final class LineDemandTest {
                     value ->
                         new ForeignValue(
                             PeriodLabel.NONE, TimeWindow.EMPTY, value, DocumentDetails.NONE))
-                .map(value -> new ImportRow(value, 0, "", "", ImportRow.State.UNSTATED))
-                .toList()));
+                .map(value -> new ImportRow(value, 0, "", "", ImportRow.State.UNSTATED, ""))
+                .toList(),
+            false,
+            IssueScope.UNSTATED,
+            false));
   }
 
   private LineStatus status() {

@@ -185,12 +185,14 @@ final class NodeSteps {
             List.of("ES256"),
             List.of(),
             "https://login.invalid/keys",
-            new Grants(List.of(new Grant(Role.ISSUER))));
+            new Grants(List.of(new Grant(Role.ISSUER))),
+            RequiredClaims.NONE);
     boolean renews = dice.percent(50);
     boolean deletes = dice.percent(50);
     return client -> {
       client.propose(
-          client.context(tenant), new TokenCommand.PutTokenIssuer(LOGIN, issuer, List.of("{}")));
+          client.context(tenant),
+          new TokenCommand.PutTokenIssuer(LOGIN, issuer, List.of("{}"), false, false));
       if (renews) {
         client.cluster().pass(TokenIssuerRecord.KEYS_PAUSE_MILLIS);
         client.propose(new TokenCommand.RenewTokenIssuerKeys(LOGIN, 1, List.of("{ }")));
@@ -199,7 +201,8 @@ final class NodeSteps {
         RequiredClaims claims = new RequiredClaims(new TreeMap<>(Map.of("groups", List.of("ids"))));
         client.propose(
             client.context(tenant),
-            new TokenCommand.PutTokenIssuer(LOGIN, issuer.withClaims(claims), List.of("{}")));
+            new TokenCommand.PutTokenIssuer(
+                LOGIN, issuer.withClaims(claims), List.of("{}"), false, false));
       }
       if (deletes) {
         client.propose(client.context(tenant), new TokenCommand.DeleteTokenIssuer(LOGIN));

@@ -36,10 +36,6 @@ public sealed interface TokenCommand extends AccessCommand {
       keys = List.copyOf(keys);
     }
 
-    public PutTokenIssuer(TokenIssuerName name, TokenIssuer trusted, List<String> keys) {
-      this(name, trusted, keys, false, false);
-    }
-
     @Override
     public int featureLevel() {
       if (keepsSubjects) {

@@ -41,17 +41,6 @@ public record TokenIssuer(
     subjects = List.copyOf(subjects);
   }
 
-  /** Creates a configuration that requires no further claims. */
-  public TokenIssuer(
-      String issuer,
-      String audience,
-      List<String> algorithms,
-      List<String> subjects,
-      String keysFrom,
-      Grants grants) {
-    this(issuer, audience, algorithms, subjects, keysFrom, grants, RequiredClaims.NONE);
-  }
-
   public TokenIssuer withSubjects(List<String> allowed) {
     return new TokenIssuer(issuer, audience, algorithms, allowed, keysFrom, grants, claims);
   }

@@ -77,10 +77,6 @@ public sealed interface IdempotentCommand extends Command {
    */
   record BindId(String ref, NamespaceName namespace, String id, @Nullable DocumentId corrects)
       implements IdempotentCommand {
-    /** For a document that corrects no other. */
-    public BindId(String ref, NamespaceName namespace, String id) {
-      this(ref, namespace, id, null);
-    }
 
     @Override
     public int featureLevel() {

@@ -32,12 +32,6 @@ public record GapRecord(
     details = details.corrects() == null ? details : details.withCorrects(null);
   }
 
-  /** A gap whose IDs print only their period and value. */
-  public GapRecord(
-      long end, Cause cause, String reason, long timeMillis, String by, String transaction) {
-    this(end, cause, reason, timeMillis, by, transaction, DocumentDetails.NONE);
-  }
-
   /** Returns false for numbers that an import skipped, until someone gives a reason. */
   public boolean isExplained() {
     return cause != Cause.NOT_IMPORTED || !reason.isEmpty();

@@ -23,15 +23,6 @@ public sealed interface NamespaceCommand extends Command {
       boolean immediateRetention)
       implements NamespaceCommand {
 
-    /** Creates a command with which a shorter retention waits. */
-    public PutNamespace(
-        NamespaceName namespace,
-        NamespaceRule rule,
-        Precondition precondition,
-        boolean neverIssued) {
-      this(namespace, rule, precondition, neverIssued, false);
-    }
-
     @Override
     public int featureLevel() {
       return Math.max(

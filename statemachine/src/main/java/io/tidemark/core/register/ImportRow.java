@@ -14,11 +14,6 @@ import io.tidemark.core.value.FeatureLevel;
 public record ImportRow(
     ForeignValue number, long epoch, String ref, String transaction, State state, String reason) {
 
-  /** Creates a row without a reason. */
-  public ImportRow(ForeignValue number, long epoch, String ref, String transaction, State state) {
-    this(number, epoch, ref, transaction, state, "");
-  }
-
   int featureLevel() {
     return Math.max(
         number.details().featureLevel(),

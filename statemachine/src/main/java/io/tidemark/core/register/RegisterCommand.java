@@ -50,21 +50,6 @@ public sealed interface RegisterCommand extends Command {
       rows = List.copyOf(rows);
     }
 
-    /** Creates an import that replaces nothing. */
-    public Import(
-        NamespaceName namespace,
-        long generation,
-        List<ImportRow> rows,
-        boolean update,
-        IssueScope scope) {
-      this(namespace, generation, rows, update, scope, false);
-    }
-
-    /** Creates an import without update, for a caller that may issue in every namespace. */
-    public Import(NamespaceName namespace, long generation, List<ImportRow> rows) {
-      this(namespace, generation, rows, false, IssueScope.UNSTATED);
-    }
-
     @Override
     public int featureLevel() {
       if (overwrite) {

@@ -11,12 +11,7 @@ public sealed interface RegisterOutcome extends Outcome {
    * @param updatable how many rows an update would change further
    */
   record Imported(int imported, int unchanged, int updated, int updatable)
-      implements RegisterOutcome {
-    /** For rows that add nothing to recorded documents. */
-    public Imported(int imported, int unchanged) {
-      this(imported, unchanged, 0, 0);
-    }
-  }
+      implements RegisterOutcome {}
 
   /** The document is cancelled, or the gap explained. If it was already, this is a replay. */
   record Amended(boolean replayed) implements RegisterOutcome {}

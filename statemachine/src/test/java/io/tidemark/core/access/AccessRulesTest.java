@@ -338,8 +338,11 @@ final class AccessRulesTest {
     Command trust =
         new TokenCommand.PutTokenIssuer(
             new TokenIssuerName("ci"),
-            new TokenIssuer("i", "a", List.of("ES256"), List.of(), "", operator),
-            List.of("k"));
+            new TokenIssuer(
+                "i", "a", List.of("ES256"), List.of(), "", operator, RequiredClaims.NONE),
+            List.of("k"),
+            false,
+            false);
     cluster.changeFeatureLevel(FeatureLevel.CLUSTER_ROLES - 1);
     propose(Principal.of(root), ACME, create("old", operator));
     assertInstanceOf(AccessOutcome.ApiKeyStored.class, propose(old, ACME, rotation));

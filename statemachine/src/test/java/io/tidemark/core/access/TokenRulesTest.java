@@ -85,7 +85,11 @@ final class TokenRulesTest {
 
   private static Command put(String algorithm, Grants grants, List<String> keys) {
     return new TokenCommand.PutTokenIssuer(
-        CORP, new TokenIssuer("i", "a", List.of(algorithm), List.of(), "", grants), keys);
+        CORP,
+        new TokenIssuer("i", "a", List.of(algorithm), List.of(), "", grants, RequiredClaims.NONE),
+        keys,
+        false,
+        false);
   }
 
   @Test
@@ -93,12 +97,14 @@ final class TokenRulesTest {
     by(Principal.ofDisk("n1"), new AccessCommand.ResetRootKey(ROOT, SecretHash.of("s")));
     Principal root = Principal.of(ROOT);
     Grants reader = new Grants(List.of(new Grant(Role.READER)));
-    TokenIssuer open = new TokenIssuer("i", "account", List.of("ES256"), List.of(), "", reader);
+    TokenIssuer open =
+        new TokenIssuer(
+            "i", "account", List.of("ES256"), List.of(), "", reader, RequiredClaims.NONE);
     Command keep = new TokenCommand.PutTokenIssuer(CORP, open, List.of("k"), false, true);
     assertRejected(RejectionReason.BAD_COMMAND, by(root, keep));
 
     TokenIssuer limited = open.withSubjects(List.of("ann"));
-    by(root, new TokenCommand.PutTokenIssuer(CORP, limited, List.of("k")));
+    by(root, new TokenCommand.PutTokenIssuer(CORP, limited, List.of("k"), false, false));
 
     var stored = assertInstanceOf(TokenOutcome.TokenIssuerStored.class, by(root, keep));
     assertEquals(limited, stored.tokenIssuer().trusted());
@@ -157,10 +163,12 @@ final class TokenRulesTest {
 
   private Outcome trust(String name, String audience, String... subjects) {
     TokenIssuer trusted =
-        new TokenIssuer("i", audience, List.of("ES256"), List.of(subjects), "", READER);
+        new TokenIssuer(
+            "i", audience, List.of("ES256"), List.of(subjects), "", READER, RequiredClaims.NONE);
     return by(
         Principal.of(ROOT),
-        new TokenCommand.PutTokenIssuer(new TokenIssuerName(name), trusted, List.of("k")));
+        new TokenCommand.PutTokenIssuer(
+            new TokenIssuerName(name), trusted, List.of("k"), false, false));
   }
 
   private static void assertStored(Outcome outcome) {

@@ -84,7 +84,7 @@ final class CancelRulesTest {
   void aGeneratedIdIsCancelledInItsOwnNamespaceWithTheTime() {
     cluster.granted(
         IdempotentOutcome.RefBound.class,
-        new IdempotentCommand.BindId("p", NamespaceName.DEFAULT, "id"));
+        new IdempotentCommand.BindId("p", NamespaceName.DEFAULT, "id", null));
     cluster.pass(5_000);
 
     cluster.refused(

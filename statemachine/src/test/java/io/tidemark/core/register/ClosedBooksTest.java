@@ -72,7 +72,7 @@ final class ClosedBooksTest {
   }
 
   private static ImportRow cancelled(Line line, long value, String transaction) {
-    return new ImportRow(line.value(value), 0, "", transaction, ImportRow.State.CANCELLED);
+    return new ImportRow(line.value(value), 0, "", transaction, ImportRow.State.CANCELLED, "");
   }
 
   private static ImportRow stating(Line line, long value, String date) {
@@ -82,7 +82,8 @@ final class ClosedBooksTest {
         0,
         "",
         "",
-        ImportRow.State.UNSTATED);
+        ImportRow.State.UNSTATED,
+        "");
   }
 
   @Test

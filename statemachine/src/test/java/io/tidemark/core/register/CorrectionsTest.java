@@ -197,6 +197,7 @@ final class CorrectionsTest {
         0,
         "",
         transaction,
-        State.UNSTATED);
+        State.UNSTATED,
+        "");
   }
 }

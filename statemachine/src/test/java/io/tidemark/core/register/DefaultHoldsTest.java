@@ -86,7 +86,7 @@ final class DefaultHoldsTest {
     return List.of(
         cluster.bind(ORDERS, "lost"),
         cluster.byKey(ORDERS, "a", 1),
-        new IdempotentCommand.BindId("lost", PAYMENTS, "id"),
+        new IdempotentCommand.BindId("lost", PAYMENTS, "id", null),
         keptIds(PAYMENTS, "b"),
         keptIds(null, "c"),
         open(ORDERS, "late", false),

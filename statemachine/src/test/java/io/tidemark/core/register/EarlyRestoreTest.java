@@ -72,7 +72,8 @@ class EarlyRestoreTest {
     Line fresh = new Line("fresh", "", 2028);
     cluster.granted(
         NamespaceOutcome.NamespacePut.class,
-        new NamespaceCommand.PutNamespace(fresh.name(), yearly(0), Precondition.none(), true));
+        new NamespaceCommand.PutNamespace(
+            fresh.name(), yearly(0), Precondition.none(), true, false));
 
     cluster.pass(10 * DAY);
     assertEquals(1, cluster.number(new Line("kept", "", 2028), "a"));

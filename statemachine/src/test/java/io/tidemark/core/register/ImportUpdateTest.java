@@ -33,7 +33,7 @@ final class ImportUpdateTest {
 
   private static final Line INVOICES = Line.of("invoices");
   private static final Imported UPDATED = new Imported(0, 0, 1, 0);
-  private static final Imported UNCHANGED = new Imported(0, 1);
+  private static final Imported UNCHANGED = new Imported(0, 1, 0, 0);
 
   @TempDir Path directory;
   private RegisterCluster cluster;
@@ -79,7 +79,7 @@ final class ImportUpdateTest {
     cluster.backUp();
     cluster.restore(100, List.of(), "invoices");
     cluster.imported("invoices", cancelled(1, "", ""));
-    List<ImportRow> issued = List.of(new ImportRow(INVOICES.value(1), 0, "", "", State.ISSUED));
+    List<ImportRow> issued = List.of(new ImportRow(INVOICES.value(1), 0, "", "", State.ISSUED, ""));
 
     assertConflict(
         "state",
@@ -103,7 +103,8 @@ final class ImportUpdateTest {
     assertConflict("ref", cluster.updating("invoices", INVOICES.row(2, "order-1", "")));
     assertConflict(
         "state",
-        cluster.updating("invoices", new ImportRow(INVOICES.value(1), 0, "", "", State.ISSUED)));
+        cluster.updating(
+            "invoices", new ImportRow(INVOICES.value(1), 0, "", "", State.ISSUED, "")));
     assertEquals(
         UNCHANGED, cluster.propose(cluster.updating("invoices", cancelled(1, "", "other"))));
     assertEquals(
@@ -149,7 +150,7 @@ final class ImportUpdateTest {
 
   @Test
   void anIdThatPrintsAnotherEpochIsNotTheSameDocument() {
-    ImportRow later = new ImportRow(INVOICES.value(1), 5, "order-1", "", State.CANCELLED);
+    ImportRow later = new ImportRow(INVOICES.value(1), 5, "order-1", "", State.CANCELLED, "");
     cluster.create("epochs", RegisterCluster.gapless("{seq:4}-{epoch}"));
     cluster.create("invoices", RegisterCluster.gapless("{seq:4}"));
     cluster.imported("epochs", INVOICES.row(1, "", ""));
@@ -199,7 +200,7 @@ final class ImportUpdateTest {
     assertConflict(
         "id",
         new RegisterCommand.Import(
-            INVOICES.name(), 1, List.of(cancelled(1, "t", "")), true, narrow));
+            INVOICES.name(), 1, List.of(cancelled(1, "t", "")), true, narrow, false));
     assertEquals(UPDATED, cluster.propose(cluster.updating("invoices", cancelled(1, "t", ""))));
     assertTrue(cluster.documents("notes").getFirst().cancelled());
   }
@@ -260,7 +261,12 @@ final class ImportUpdateTest {
 
   private static ImportRow row(Line line, long value, DocumentDetails details) {
     return new ImportRow(
-        new ForeignValue(line.label(), line.period(), value, details), 0, "", "", State.UNSTATED);
+        new ForeignValue(line.label(), line.period(), value, details),
+        0,
+        "",
+        "",
+        State.UNSTATED,
+        "");
   }
 
   private static ImportRow cancelled(long value, String transaction, String reason) {

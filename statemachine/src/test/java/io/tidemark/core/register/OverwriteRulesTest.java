@@ -318,7 +318,7 @@ final class OverwriteRulesTest {
   }
 
   private static ImportRow row(long value, String transaction, State state) {
-    return new ImportRow(INVOICES.value(value), 0, "", transaction, state);
+    return new ImportRow(INVOICES.value(value), 0, "", transaction, state, "");
   }
 
   private static ImportRow dated(long value, int day) {
@@ -332,7 +332,8 @@ final class OverwriteRulesTest {
         0,
         "",
         "",
-        State.UNSTATED);
+        State.UNSTATED,
+        "");
   }
 
   private static String day(int day) {

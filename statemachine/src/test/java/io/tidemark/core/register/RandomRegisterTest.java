@@ -202,7 +202,8 @@ final class RandomRegisterTest {
 
     private void payment(String id) {
       Command bind =
-          new IdempotentCommand.BindId("p" + random.nextInt(3), new NamespaceName("payments"), id);
+          new IdempotentCommand.BindId(
+              "p" + random.nextInt(3), new NamespaceName("payments"), id, null);
       IdempotentOutcome.RefBound bound = cluster.granted(IdempotentOutcome.RefBound.class, bind);
       assertEquals(
           bound.replayed() ? 0 : 1,
@@ -332,7 +333,7 @@ final class RandomRegisterTest {
                 .toList();
         cluster.granted(RegisterOutcome.Imported.class, cluster.importing(namespace, rows));
         assertEquals(
-            new RegisterOutcome.Imported(0, rows.size()),
+            new RegisterOutcome.Imported(0, rows.size(), 0, 0),
             cluster.propose(cluster.importing(namespace, rows)));
         List<ForeignValue> marks =
             lostMarks.entrySet().stream()

@@ -121,7 +121,7 @@ final class RegisterCluster {
     }
 
     ImportRow row(long value, String ref, String transaction) {
-      return new ImportRow(value(value), 0, ref, transaction, ImportRow.State.UNSTATED);
+      return new ImportRow(value(value), 0, ref, transaction, ImportRow.State.UNSTATED, "");
     }
 
     Command cancel(long value, String reason) {
@@ -310,7 +310,12 @@ final class RegisterCluster {
 
   Command importing(String namespace, List<ImportRow> rows) {
     return new RegisterCommand.Import(
-        new NamespaceName(namespace), namespace(namespace).generation(), rows);
+        new NamespaceName(namespace),
+        namespace(namespace).generation(),
+        rows,
+        false,
+        IssueScope.UNSTATED,
+        false);
   }
 
   RegisterOutcome.Imported imported(String namespace, ImportRow... rows) {
@@ -401,7 +406,8 @@ final class RegisterCluster {
         namespace(namespace).generation(),
         List.of(rows),
         true,
-        IssueScope.UNSTATED);
+        IssueScope.UNSTATED,
+        false);
   }
 
   /** Returns all records of a table. */

@@ -221,7 +221,7 @@ final class RegisterRulesTest {
     cluster.serve(500 * DAY);
 
     assertEquals(
-        new RegisterOutcome.Imported(1, 1),
+        new RegisterOutcome.Imported(1, 1, 0, 0),
         cluster.imported("invoices", cancelled(2, "t"), cancelled(3, "t")));
     cluster.imported("credits", cancelled(1, "t"));
 
@@ -277,7 +277,7 @@ final class RegisterRulesTest {
   }
 
   private static ImportRow cancelled(long value, String transaction) {
-    return new ImportRow(INVOICES.value(value), 0, "", transaction, ImportRow.State.CANCELLED);
+    return new ImportRow(INVOICES.value(value), 0, "", transaction, ImportRow.State.CANCELLED, "");
   }
 
   private TransactionRecord reopened(String id) {

@@ -49,7 +49,7 @@ final class RuleRestrictionsTest {
     cluster.refused(
         RejectionReason.IMPORT_CONFLICT, cluster.updating("invoices", LONG.row(9, "", "")));
     assertEquals(1, cluster.number(LONG, "a"));
-    assertEquals(new Imported(0, 1), cluster.imported("invoices", LONG.row(1, "a", "")));
+    assertEquals(new Imported(0, 1, 0, 0), cluster.imported("invoices", LONG.row(1, "a", "")));
     cluster.transaction(RegisterCluster.commit(LONG, "t"));
     assertEquals(3, cluster.mark(LONG));
   }

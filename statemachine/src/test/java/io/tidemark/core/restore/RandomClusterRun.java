@@ -200,7 +200,8 @@ final class RandomClusterRun {
                 name,
                 NamespaceRule.of(Objects.requireNonNull(RULES.get(name))),
                 Precondition.none(),
-                neverIssued));
+                neverIssued,
+                false));
     if (outcome instanceof NamespaceOutcome.NamespacePut(NamespaceRecord namespace, boolean created)
         && namespace.generation() == 1
         && created) {

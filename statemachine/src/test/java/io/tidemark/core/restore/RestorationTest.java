@@ -176,7 +176,7 @@ class RestorationTest {
   private static Outcome declareNeverIssued(TestProcess process, String name, NamespaceRule rule) {
     return process.propose(
         new NamespaceCommand.PutNamespace(
-            new NamespaceName(name), rule, Precondition.none(), true));
+            new NamespaceName(name), rule, Precondition.none(), true, false));
   }
 
   private static NamespaceRecord put(Outcome outcome) {

@@ -83,7 +83,7 @@ final class FormerTenantTest extends TenantScenario {
     Command namespace =
         TestCommands.putNamespace(JOB, NamespaceRule.of(Kind.UUID7), Precondition.none());
     accepted(ACME, namespace);
-    accepted(ACME, new IdempotentCommand.BindId("order-1", JOB, "first"));
+    accepted(ACME, new IdempotentCommand.BindId("order-1", JOB, "first", null));
     delete(JOB);
     cluster.changeFeatureLevel(FeatureLevel.LATEST);
 
@@ -95,7 +95,7 @@ final class FormerTenantTest extends TenantScenario {
 
     var retry =
         (IdempotentOutcome.RefBound)
-            byRoot(ACME, new IdempotentCommand.BindId("order-1", JOB, "second"));
+            byRoot(ACME, new IdempotentCommand.BindId("order-1", JOB, "second", null));
     assertEquals("first", retry.ref().entry().id());
   }
 

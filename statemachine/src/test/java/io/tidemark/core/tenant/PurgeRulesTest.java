@@ -210,7 +210,7 @@ final class PurgeRulesTest extends TenantScenario {
         tenant,
         TestCommands.putNamespace(
             PAYMENTS, NamespaceRule.of(Kind.UUID7).withRetention(DAY), Precondition.none()));
-    accepted(tenant, new IdempotentCommand.BindId(secret, PAYMENTS, "an-id"));
+    accepted(tenant, new IdempotentCommand.BindId(secret, PAYMENTS, "an-id", null));
     for (int i = 0; i < refs; i++) {
       accepted(
           tenant,

@@ -142,7 +142,7 @@ final class TenantRulesTest extends TenantScenario {
     NamespaceName name = new NamespaceName("payments");
     byRoot(
         ACME, TestCommands.putNamespace(name, NamespaceRule.of(Kind.UUID7), Precondition.none()));
-    byRoot(ACME, new IdempotentCommand.BindId("order-17", name, "an-id"));
+    byRoot(ACME, new IdempotentCommand.BindId("order-17", name, "an-id", null));
     byRoot(ACME, new NamespaceCommand.DeleteNamespace(name, Precondition.none()));
 
     assertNameStaysTaken();

@@ -169,7 +169,11 @@ final class ArchiveSimulation implements RestoreClock {
         start(state -> state.writeOnly(tables -> ReplicatedState.begin(tables, clusterId)));
     first.commit(
         new NamespaceCommand.PutNamespace(
-            INVOICES, NamespaceRule.of(SequenceRule.DEFAULT), new Precondition.None(), false));
+            INVOICES,
+            NamespaceRule.of(SequenceRule.DEFAULT),
+            new Precondition.None(),
+            false,
+            false));
     return first;
   }
 

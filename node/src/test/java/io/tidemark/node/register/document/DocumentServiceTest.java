@@ -23,6 +23,7 @@ import io.tidemark.core.namespace.SequenceRule;
 import io.tidemark.core.register.ImportRow;
 import io.tidemark.core.register.Position;
 import io.tidemark.core.register.RegisterCommand;
+import io.tidemark.core.transaction.IssueScope;
 import io.tidemark.core.transaction.TransactionAttempts;
 import io.tidemark.core.value.DocumentDetails;
 import io.tidemark.core.value.FeatureLevel;
@@ -114,8 +115,10 @@ final class DocumentServiceTest {
     ForeignValue number =
         new ForeignValue(span.label(), span.proposed(), value, new DocumentDetails(series, date));
     ImportRow row =
-        new ImportRow(number, 0, year + series + "r" + value, "", ImportRow.State.UNSTATED);
-    apply(new RegisterCommand.Import(NAME, namespace.generation(), List.of(row)));
+        new ImportRow(number, 0, year + series + "r" + value, "", ImportRow.State.UNSTATED, "");
+    apply(
+        new RegisterCommand.Import(
+            NAME, namespace.generation(), List.of(row), false, IssueScope.UNSTATED, false));
   }
 
   private Page page(Filter filter, int limit, Optional<String> token) {
@@ -230,11 +233,16 @@ final class DocumentServiceTest {
                         0,
                         "r" + value,
                         "",
-                        ImportRow.State.UNSTATED))
+                        ImportRow.State.UNSTATED,
+                        ""))
             .toList();
     rows.stream()
         .gather(Gatherers.windowFixed(RegisterCommand.Import.ROWS_MAX))
-        .forEach(batch -> apply(new RegisterCommand.Import(NAME, namespace.generation(), batch)));
+        .forEach(
+            batch ->
+                apply(
+                    new RegisterCommand.Import(
+                        NAME, namespace.generation(), batch, false, IssueScope.UNSTATED, false)));
     Document last = granted(() -> service.cancel(CONTEXT, NAME, "r" + rows.size(), ""));
     Filter cancelled = new Filter(null, null, State.CANCELLED, null, null);
     Page first = page(cancelled, 10, Optional.empty());
@@ -279,8 +287,8 @@ final class DocumentServiceTest {
     node.put("invoices", NamespaceRule.of(Kind.UUID7));
     List<String> ids =
         List.of("019b76da-a800-7000-8000-000000000002", "019b76da-a800-7000-8000-000000000001");
-    apply(new IdempotentCommand.BindId("a", NAME, ids.get(0)));
-    apply(new IdempotentCommand.BindId("b", NAME, ids.get(1)));
+    apply(new IdempotentCommand.BindId("a", NAME, ids.get(0), null));
+    apply(new IdempotentCommand.BindId("b", NAME, ids.get(1), null));
     service.erase(CONTEXT, NAME, "a");
     Document cancelled = granted(() -> service.cancel(CONTEXT, NAME, "a", ""));
     assertEquals(List.of("a", ids.getFirst()), List.of(cancelled.ref(), cancelled.id()));

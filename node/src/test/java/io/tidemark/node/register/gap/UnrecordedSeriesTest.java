@@ -9,6 +9,7 @@ import io.tidemark.core.namespace.SequenceMode;
 import io.tidemark.core.namespace.SequenceRule;
 import io.tidemark.core.register.ImportRow;
 import io.tidemark.core.register.RegisterCommand;
+import io.tidemark.core.transaction.IssueScope;
 import io.tidemark.core.value.DocumentDetails;
 import io.tidemark.core.value.FeatureLevel;
 import io.tidemark.core.value.NamespaceName;
@@ -58,7 +59,10 @@ final class UnrecordedSeriesTest {
         new RegisterCommand.Import(
             NAME,
             namespace.generation(),
-            List.of(new ImportRow(value, 0, "a", "", ImportRow.State.UNSTATED))));
+            List.of(new ImportRow(value, 0, "a", "", ImportRow.State.UNSTATED, "")),
+            false,
+            IssueScope.UNSTATED,
+            false));
     node.setFeatureLevel(FeatureLevel.LATEST);
   }
 

@@ -100,7 +100,11 @@ final class TestArchive implements RestoreClock {
     incarnation = ((IncarnationOutcome.IncarnationRegistered) registered).number();
     apply(
         new NamespaceCommand.PutNamespace(
-            INVOICES, NamespaceRule.of(SequenceRule.DEFAULT), new Precondition.None(), false));
+            INVOICES,
+            NamespaceRule.of(SequenceRule.DEFAULT),
+            new Precondition.None(),
+            false,
+            false));
     apply(new ArchiveCommand.Enable("archive"));
     setMode(ArchiveMode.SYNC);
   }
