@@ -106,12 +106,6 @@ public final class HttpServer {
    * @throws IOException if the port is taken, the host is not an address of this machine, or the
    *     TLS files are unusable
    */
-  public static HttpServer start(Dependencies content, HostPort address, @Nullable TlsFiles tls)
-      throws IOException {
-    return start(content, address, tls, CorsPolicy.NONE, new ConsoleConfig(true));
-  }
-
-  /** Starts the server with the given settings for browsers. */
   public static HttpServer start(
       Dependencies content,
       HostPort address,

@@ -7,6 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.tidemark.http.RunningServer.Reply;
+import io.tidemark.http.console.ConsoleConfig;
+import io.tidemark.http.edge.CorsPolicy;
 import io.tidemark.node.InMemoryNode;
 import io.tidemark.node.config.HostPort;
 import java.io.IOException;
@@ -113,7 +115,9 @@ final class HttpServerTest {
       return HttpServer.start(
           RunningServer.content(node, new PrometheusMeterRegistry(PrometheusConfig.DEFAULT)),
           address,
-          null);
+          null,
+          CorsPolicy.NONE,
+          new ConsoleConfig(true));
     }
   }
 

@@ -316,7 +316,13 @@ final class IssuerNodeTest {
   private NamespaceService.Change put(RequestContext context, String name, NamespaceRule rule) {
     return services()
         .namespaces()
-        .put(context, new NamespaceName(name), rule, Precondition.none(), false);
+        .put(
+            context,
+            new NamespaceName(name),
+            rule,
+            Precondition.none(),
+            false,
+            new NamespaceService.Options(false, false));
   }
 
   private static RequestContext as(NodeServices node, String key) {

@@ -105,11 +105,6 @@ public final class LmdbStore implements Store {
    *     space
    * @throws StoreFailedException if the directory can't be used
    */
-  public static LmdbStore openEmpty(Path directory, long mapSizeBytes) {
-    return openEmpty(directory, mapSizeBytes, Schema.CURRENT);
-  }
-
-  /** Opens an empty store with these tables, as {@link #openEmpty(Path, long)} does. */
   public static LmdbStore openEmpty(Path directory, long mapSizeBytes, Schema schema) {
     return openEmpty(directory, mapSizeBytes, schema, null);
   }

@@ -49,7 +49,8 @@ final class SnapshotFileTest {
   @Test
   void aSnapshotRoundTrips() {
     try (MemoryStore written = someState(400);
-        LmdbStore loaded = LmdbStore.openEmpty(directory.resolve("live"), MAP_BYTES)) {
+        LmdbStore loaded =
+            LmdbStore.openEmpty(directory.resolve("live"), MAP_BYTES, Schema.CURRENT)) {
       SnapshotSummary summary = written.read(view -> SnapshotFile.write(view, file()));
       assertEquals(summary, SnapshotFile.verify(file()));
       assertEquals(summary, SnapshotFile.load(file(), loaded));
@@ -75,7 +76,8 @@ final class SnapshotFileTest {
   @Test
   void theSameStateGivesTheSameBytesWhateverStoreItComesFrom() throws IOException {
     try (MemoryStore written = someState(400);
-        LmdbStore loaded = LmdbStore.openEmpty(directory.resolve("live"), MAP_BYTES)) {
+        LmdbStore loaded =
+            LmdbStore.openEmpty(directory.resolve("live"), MAP_BYTES, Schema.CURRENT)) {
       written.read(view -> SnapshotFile.write(view, file()));
       SnapshotFile.load(file(), loaded);
       Path other = directory.resolve("other");

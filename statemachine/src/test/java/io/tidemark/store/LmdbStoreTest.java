@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.tidemark.core.line.LineRecord;
 import io.tidemark.core.state.Store;
 import io.tidemark.core.state.Tables;
+import io.tidemark.encoding.Schema;
 import io.tidemark.encoding.TableEncoding;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -41,21 +42,21 @@ final class LmdbStoreTest extends StoreConformance {
 
   @Override
   Store open() {
-    return LmdbStore.openEmpty(directory.resolve("live"), MAP_BYTES);
+    return LmdbStore.openEmpty(directory.resolve("live"), MAP_BYTES, Schema.CURRENT);
   }
 
   @Test
   void aStoreStartsEmptyWhateverIsInItsDirectory() throws IOException {
     Path left = directory.resolve("left");
-    try (LmdbStore store = LmdbStore.openEmpty(left, MAP_BYTES)) {
+    try (LmdbStore store = LmdbStore.openEmpty(left, MAP_BYTES, Schema.CURRENT)) {
       store.writeOnly(tables -> tables.table(LineRecord.TABLE).put(line("a", 1, ""), mark(1)));
     }
-    try (LmdbStore store = LmdbStore.openEmpty(left, MAP_BYTES)) {
+    try (LmdbStore store = LmdbStore.openEmpty(left, MAP_BYTES, Schema.CURRENT)) {
       assertEquals(Optional.empty(), stored(store, line("a", 1, "")));
     }
     Files.write(left.resolve("data.mdb"), new byte[10_000]);
     Files.write(left.resolve("lock.mdb"), new byte[] {1, 2, 3});
-    try (LmdbStore store = LmdbStore.openEmpty(left, MAP_BYTES)) {
+    try (LmdbStore store = LmdbStore.openEmpty(left, MAP_BYTES, Schema.CURRENT)) {
       assertEquals(Optional.empty(), stored(store, line("a", 1, "")));
     }
   }
@@ -65,7 +66,7 @@ final class LmdbStoreTest extends StoreConformance {
   @EnabledOnOs(OS.LINUX)
   void theLockFileIsInMemoryAndHasNoName() throws IOException {
     Path home = directory.resolve("locked");
-    try (LmdbStore store = LmdbStore.openEmpty(home, MAP_BYTES)) {
+    try (LmdbStore store = LmdbStore.openEmpty(home, MAP_BYTES, Schema.CURRENT)) {
       assertEquals(Optional.empty(), stored(store, line("a", 1, "")));
       assertFalse(Files.exists(home.resolve("lock.mdb"), LinkOption.NOFOLLOW_LINKS));
       assertTrue(
@@ -105,13 +106,15 @@ final class LmdbStoreTest extends StoreConformance {
     Path file = Files.createFile(directory.resolve("file"));
     StoreFailedException failed =
         assertThrows(
-            StoreFailedException.class, () -> LmdbStore.openEmpty(file.resolve("live"), MAP_BYTES));
+            StoreFailedException.class,
+            () -> LmdbStore.openEmpty(file.resolve("live"), MAP_BYTES, Schema.CURRENT));
     assertTrue(failed.toString().contains(file.toString()), failed.toString());
   }
 
   @Test
   void aMapThatExceedsTheAddressSpaceIsReplacedByASmallerOne() {
-    try (LmdbStore store = LmdbStore.openEmpty(directory.resolve("huge"), 1L << 60)) {
+    try (LmdbStore store =
+        LmdbStore.openEmpty(directory.resolve("huge"), 1L << 60, Schema.CURRENT)) {
       assertEquals(64L << 30, store.mapBytes());
       store.writeOnly(tables -> tables.table(LineRecord.TABLE).put(line("a", 1, ""), mark(1)));
       assertEquals(
@@ -122,7 +125,8 @@ final class LmdbStoreTest extends StoreConformance {
 
   @Test
   void aFullMapFailsTheWholeTransactionAndLeavesTheStoreReadable() {
-    try (LmdbStore store = LmdbStore.openEmpty(directory.resolve("small"), SMALL_MAP_BYTES)) {
+    try (LmdbStore store =
+        LmdbStore.openEmpty(directory.resolve("small"), SMALL_MAP_BYTES, Schema.CURRENT)) {
       store.writeOnly(tables -> tables.table(LineRecord.TABLE).put(line("a", 1, ""), mark(1)));
       StoreFailedException full =
           assertThrows(StoreFailedException.class, () -> store.writeOnly(LmdbStoreTest::fill));
@@ -135,7 +139,8 @@ final class LmdbStoreTest extends StoreConformance {
 
   @Test
   void theTransactionFunctionCannotSwallowAMapFullError() {
-    try (LmdbStore store = LmdbStore.openEmpty(directory.resolve("small"), SMALL_MAP_BYTES)) {
+    try (LmdbStore store =
+        LmdbStore.openEmpty(directory.resolve("small"), SMALL_MAP_BYTES, Schema.CURRENT)) {
       assertThrows(
           StoreFailedException.class,
           () ->
@@ -149,7 +154,7 @@ final class LmdbStoreTest extends StoreConformance {
   @Test
   void aFlippedBitOnDiskIsDetectedWhenTheRowIsRead() throws IOException {
     Path home = directory.resolve("flipped");
-    try (LmdbStore store = LmdbStore.openEmpty(home, MAP_BYTES)) {
+    try (LmdbStore store = LmdbStore.openEmpty(home, MAP_BYTES, Schema.CURRENT)) {
       store.writeOnly(
           tables -> tables.table(LineRecord.TABLE).put(line("a", 1, ""), mark(987_654_321)));
       byte[] record = TableEncoding.LINES.encode(mark(987_654_321));
@@ -191,7 +196,8 @@ final class LmdbStoreTest extends StoreConformance {
 
   @Test
   void mapUsageIsReported() {
-    try (LmdbStore store = LmdbStore.openEmpty(directory.resolve("measured"), MAP_BYTES)) {
+    try (LmdbStore store =
+        LmdbStore.openEmpty(directory.resolve("measured"), MAP_BYTES, Schema.CURRENT)) {
       long before = store.mapUsedBytes();
       store.writeOnly(
           tables -> {
@@ -206,14 +212,15 @@ final class LmdbStoreTest extends StoreConformance {
 
   @Test
   void mapUsageDoesNotCallLmdbAfterTheClose() {
-    LmdbStore store = LmdbStore.openEmpty(directory.resolve("closed"), MAP_BYTES);
+    LmdbStore store = LmdbStore.openEmpty(directory.resolve("closed"), MAP_BYTES, Schema.CURRENT);
     store.close();
     assertThrows(IllegalStateException.class, store::mapUsedBytes);
   }
 
   @Test
   void moreReadersThanTheLimitTakeTurns() throws Exception {
-    try (LmdbStore store = LmdbStore.openEmpty(directory.resolve("readers"), MAP_BYTES);
+    try (LmdbStore store =
+            LmdbStore.openEmpty(directory.resolve("readers"), MAP_BYTES, Schema.CURRENT);
         ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
       CountDownLatch inside = new CountDownLatch(LmdbStore.READERS_MAX);
       List<Future<Boolean>> readers = new ArrayList<>();
@@ -235,7 +242,8 @@ final class LmdbStoreTest extends StoreConformance {
 
   @Test
   void aVirtualThreadMayReadButNotWrite() throws Exception {
-    try (LmdbStore store = LmdbStore.openEmpty(directory.resolve("virtual"), MAP_BYTES);
+    try (LmdbStore store =
+            LmdbStore.openEmpty(directory.resolve("virtual"), MAP_BYTES, Schema.CURRENT);
         ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
       Future<IllegalStateException> refused =
           threads.submit(

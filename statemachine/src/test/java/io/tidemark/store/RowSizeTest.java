@@ -21,6 +21,7 @@ import io.tidemark.core.value.NamespaceName;
 import io.tidemark.core.value.PeriodLabel;
 import io.tidemark.core.value.TenantId;
 import io.tidemark.core.value.TimeWindow;
+import io.tidemark.encoding.Schema;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.TreeMap;
@@ -52,7 +53,7 @@ final class RowSizeTest {
 
   private long bytesPerRow(Row row) {
     Path home = directory.resolve(Integer.toHexString(row.hashCode()));
-    try (LmdbStore store = LmdbStore.openEmpty(home, 1L << 30)) {
+    try (LmdbStore store = LmdbStore.openEmpty(home, 1L << 30, Schema.CURRENT)) {
       long before = store.mapUsedBytes();
       for (int first = 0; first < ROWS; first += 1_000) {
         int from = first;

@@ -54,6 +54,7 @@ import io.tidemark.crypto.DataKey;
 import io.tidemark.crypto.MasterKey;
 import io.tidemark.encoding.EntryEncoding;
 import io.tidemark.encoding.ReplyEncoding;
+import io.tidemark.encoding.Schema;
 import io.tidemark.replica.apply.Trial;
 import io.tidemark.snapshot.StateHash;
 import java.io.IOException;
@@ -241,7 +242,7 @@ final class StoresAgreeTest {
   @Test
   void theTrafficCoversEveryKindOfOutcome(@TempDir Path directory) {
     Set<Class<?>> met = new HashSet<>();
-    try (LmdbStore store = LmdbStore.openEmpty(directory, MAP_BYTES)) {
+    try (LmdbStore store = LmdbStore.openEmpty(directory, MAP_BYTES, Schema.CURRENT)) {
       RandomTraffic traffic = new RandomTraffic(1);
       store.writeOnly(traffic::begin);
       for (int i = 0; i < 2_000; i++) {

@@ -17,6 +17,7 @@ import io.tidemark.core.transaction.TransactionRecord;
 import io.tidemark.crypto.DataKey;
 import io.tidemark.crypto.DecryptionException;
 import io.tidemark.crypto.MasterKey;
+import io.tidemark.encoding.Schema;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -70,7 +71,7 @@ final class TamperedRowTest {
     Map<TableId<?, ?>, TableId<?, ?>> visibleAndHidden =
         Map.of(NamespaceRecord.TABLE, LineRecord.TABLE, LeaseRecord.TABLE, PoolRecord.TABLE);
     // A store without a key writes the bytes as they are, with a valid CRC.
-    try (LmdbStore store = LmdbStore.openEmpty(directory, MAP_BYTES)) {
+    try (LmdbStore store = LmdbStore.openEmpty(directory, MAP_BYTES, Schema.CURRENT)) {
       visibleAndHidden.forEach(
           (table, other) ->
               store.writeTables(

@@ -128,11 +128,6 @@ public final class JsonFields implements FieldErrors {
     };
   }
 
-  /** Like {@link #wideInteger(String)}, with a default. */
-  public long wideInteger(String name, long defaultValue) {
-    return wideInteger(name).orElse(defaultValue);
-  }
-
   /** Consumes a 64-bit integer, written as a string of digits or as a JSON number up to 2^53. */
   public OptionalLong wideInteger(String name) {
     JsonValue value = take(name);

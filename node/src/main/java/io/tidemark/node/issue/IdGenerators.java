@@ -193,13 +193,6 @@ public final class IdGenerators {
    * Makes the reservations that don't wait for a request: the first time window, the worker numbers
    * of the built-in kinds, renewals of recently used windows, and retries of reservations that
    * failed without a leader. Call it periodically, from one thread at a time. Never blocks.
-   */
-  public void replenish() {
-    replenish(true);
-  }
-
-  /**
-   * Replenishes like {@link #replenish()}.
    *
    * @param claimWorkers false to claim worker numbers only on first use. Some layouts have fewer
    *     numbers than a cluster has issuer nodes

@@ -86,16 +86,6 @@ public final class NamespaceService {
     this.changes = new ConditionalChanges(state.ungated());
   }
 
-  /** Creates or changes a namespace with the default {@link Options}. */
-  public Change put(
-      RequestContext context,
-      NamespaceName name,
-      NamespaceRule rule,
-      Precondition precondition,
-      boolean neverIssued) {
-    return put(context, name, rule, precondition, neverIssued, new Options(false, false));
-  }
-
   /**
    * Creates or changes a namespace.
    *

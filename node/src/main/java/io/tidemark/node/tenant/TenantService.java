@@ -59,11 +59,6 @@ public final class TenantService {
     this.inForce = inForce;
   }
 
-  /** Creates a tenant or replaces all its limits. */
-  public TenantChange putTenant(RequestContext context, TenantId name, TenantLimits limits) {
-    return putTenant(context, name, limits, TenantLimits.Kept.NONE);
-  }
-
   /** Creates a tenant or changes the limits that are not kept. */
   public TenantChange putTenant(
       RequestContext context, TenantId name, TenantLimits limits, TenantLimits.Kept kept) {

@@ -186,7 +186,7 @@ final class AccessControlServiceTest {
 
   @Test
   void keysOfAnotherTenantAreInvisible() {
-    tenants.putTenant(root, ACME, TenantLimits.NONE);
+    tenants.putTenant(root, ACME, TenantLimits.NONE, TenantLimits.Kept.NONE);
     RequestContext there =
         new RequestContext(authorizer.switchTenant(root.caller(), ACME).orThrow(), "");
     ApiKeyText theirs = create(there, ISSUER).key();
@@ -274,7 +274,7 @@ final class AccessControlServiceTest {
   @Test
   void aTenantKeepsAClusterWideKeyOfLevel5ButGetsNoNewOne() {
     node.setFeatureLevel(FeatureLevel.CLUSTER_ROLES - 1);
-    tenants.putTenant(root, ACME, TenantLimits.NONE);
+    tenants.putTenant(root, ACME, TenantLimits.NONE, TenantLimits.Kept.NONE);
     RequestContext there = new RequestContext(root.caller().in(ACME), "request-2");
     Grants operator = new Grants(List.of(new Grant(Role.OPERATOR)));
     assertEquals(Problem.Code.NOT_ALLOWED, problemOf(() -> create(there, operator)).code());

@@ -106,9 +106,9 @@ final class DeletedTenantTest {
 
   @Test
   void changingLimitsKeepsTheTokenIssuersAtEveryLevel() {
-    tenants.putTenant(root, SHOP, new TenantLimits(0, 100, 0));
+    tenants.putTenant(root, SHOP, new TenantLimits(0, 100, 0), TenantLimits.Kept.NONE);
     cluster.node.setFeatureLevel(10);
-    tenants.putTenant(root, SHOP, new TenantLimits(0, 200, 0));
+    tenants.putTenant(root, SHOP, new TenantLimits(0, 200, 0), TenantLimits.Kept.NONE);
 
     assertEquals(SHOP, caller().tenant());
   }
@@ -238,7 +238,7 @@ final class DeletedTenantTest {
   }
 
   private Object create(TenantId tenant) {
-    return tenants.putTenant(root, tenant, TenantLimits.NONE);
+    return tenants.putTenant(root, tenant, TenantLimits.NONE, TenantLimits.Kept.NONE);
   }
 
   private void deleteAtLevel10() {

@@ -275,7 +275,7 @@ final class NamespaceGuardTest {
 
   @Test
   void aReplayedOpeningShowsNoNumbersOfOtherNamespaces() {
-    var row = new ImportService.Row("1", "", "", ImportRow.State.UNSTATED, "t1");
+    var row = new ImportService.Row("1", "", "", ImportRow.State.UNSTATED, "t1", "", "", null);
     new ImportService(
             commands,
             node.state,

@@ -126,7 +126,7 @@ final class IdGeneratorsTest {
       names = {"SEQUENCE", "TYPEID"},
       mode = EnumSource.Mode.EXCLUDE)
   void builtInKindsAreReadyBeforeTheFirstRequest(Kind kind) {
-    generators.replenish();
+    generators.replenish(true);
     node.log.always(Fate.REFUSE);
     assertNotNull(Objects.requireNonNull(generators.ofKind(kind)).tryIssue(10_000));
   }
@@ -134,10 +134,10 @@ final class IdGeneratorsTest {
   @Test
   void aFailedWorkerClaimAtStartupIsRetriedInTheBackground() {
     node.log.next(Fate.COMMIT, Fate.REFUSE, Fate.LOSE_REPLY);
-    generators.replenish();
+    generators.replenish(true);
     assertEquals(2, node.context.failed().count());
     node.ticker.advanceMillis(25);
-    generators.replenish();
+    generators.replenish(true);
     node.log.always(Fate.REFUSE);
     for (Kind kind : List.of(Kind.SNOWFLAKE, Kind.SNOWFLAKE53)) {
       assertNotNull(Objects.requireNonNull(generators.ofKind(kind)).tryIssue(1));
@@ -155,7 +155,7 @@ final class IdGeneratorsTest {
     long step = node.limits.get(Limit.WINDOW_AHEAD_MILLIS) / 4;
     for (long passed = 0; passed < node.limits.get(Limit.HOLD_MILLIS_MAX); passed += step) {
       pass(step);
-      generators.replenish();
+      generators.replenish(true);
     }
     node.log.always(Fate.REFUSE);
     pass(step);
@@ -165,17 +165,17 @@ final class IdGeneratorsTest {
   @Test
   void anIdleWindowIsLeftToExpire() {
     assertNotNull(id(node.issue(Objects.requireNonNull(generators.ofKind(Kind.SNOWFLAKE)), 1)));
-    generators.replenish();
+    generators.replenish(true);
     long step = node.limits.get(Limit.WINDOW_AHEAD_MILLIS) / 4;
     for (long passed = 0; passed <= node.limits.get(Limit.HOLD_MILLIS_MAX); passed += step) {
       pass(step);
-      generators.replenish();
+      generators.replenish(true);
     }
     int extended = node.log.submitted(WindowCommand.ExtendWindow.class).size();
     assertTrue(extended > 3);
     for (int i = 0; i < 10; i++) {
       pass(step);
-      generators.replenish();
+      generators.replenish(true);
     }
     assertEquals(extended, node.log.submitted(WindowCommand.ExtendWindow.class).size());
   }
@@ -190,17 +190,17 @@ final class IdGeneratorsTest {
     node.ticker.advanceMillis(node.limits.get(Limit.LEADERLESS_MILLIS_MAX));
     node.log.always(Fate.COMMIT);
 
-    generators.replenish();
+    generators.replenish(true);
     assertEquals(0, sequence.remaining());
 
     node.log.findLeader();
     node.ticker.advanceMillis(25);
-    generators.replenish();
+    generators.replenish(true);
     assertTrue(sequence.remaining() > 0);
     assertNotNull(snowflake.tryIssue(1));
     int submitted = node.log.submitted(LineCommand.ReserveRange.class).size();
     node.ticker.advanceMillis(25);
-    generators.replenish();
+    generators.replenish(true);
     assertEquals(submitted, node.log.submitted(LineCommand.ReserveRange.class).size());
   }
 
@@ -221,10 +221,10 @@ final class IdGeneratorsTest {
   void aFailedReservationIsRetriedOnlyAfterADelay() {
     IdGenerator sequence = thatFailedToReserve();
     node.log.always(Fate.COMMIT);
-    generators.replenish();
+    generators.replenish(true);
     assertEquals(0, sequence.remaining());
     node.ticker.advanceMillis(25);
-    generators.replenish();
+    generators.replenish(true);
     assertTrue(sequence.remaining() > 0);
   }
 

@@ -85,6 +85,8 @@ final class NamespaceServiceTest {
   private static final RequestContext CONTEXT =
       new RequestContext(TenantId.DEFAULT, "ops", "request-1");
   private static final NamespaceName ORDERS = new NamespaceName("orders");
+  private static final NamespaceService.Options FOR_REAL =
+      new NamespaceService.Options(false, false);
   private static final NamespaceRule RULE = NamespaceRule.of(SequenceRule.DEFAULT);
 
   @AutoClose private final JobThread scans = new LoadControl(NodeLimits.DEFAULT, () -> 0).scans();
@@ -110,7 +112,7 @@ final class NamespaceServiceTest {
   }
 
   private Change put(NamespaceRule rule, Precondition precondition) {
-    return run(() -> service.put(CONTEXT, ORDERS, rule, precondition, false));
+    return run(() -> service.put(CONTEXT, ORDERS, rule, precondition, false, FOR_REAL));
   }
 
   private Change delete(Precondition precondition) {
@@ -281,7 +283,10 @@ final class NamespaceServiceTest {
     TestingNode other = node.sibling("n2");
     node.log.next(Fate.HOLD);
     CompletableFuture<Change> mine =
-        later(() -> service.put(CONTEXT, ORDERS, described("mine"), Precondition.none(), false));
+        later(
+            () ->
+                service.put(
+                    CONTEXT, ORDERS, described("mine"), Precondition.none(), false, FOR_REAL));
     await().until(() -> node.log.held() == 1);
     var _ =
         other.outcomeOf(
@@ -409,7 +414,8 @@ final class NamespaceServiceTest {
             BatchTimer.IMMEDIATE);
     assertEquals(IncarnationNumber.NONE, unregistered.incarnation());
     NamespaceService early = service(unregistered);
-    Problem refusal = problemOf(() -> early.put(CONTEXT, ORDERS, RULE, Precondition.none(), false));
+    Problem refusal =
+        problemOf(() -> early.put(CONTEXT, ORDERS, RULE, Precondition.none(), false, FOR_REAL));
     assertEquals(Problem.Code.NOT_READY, refusal.code());
   }
 
@@ -533,7 +539,8 @@ final class NamespaceServiceTest {
 
   private List<String> warningsOfPut(String name, NamespaceRule rule) {
     return run(() ->
-            service.put(CONTEXT, new NamespaceName(name), rule, Precondition.none(), false))
+            service.put(
+                CONTEXT, new NamespaceName(name), rule, Precondition.none(), false, FOR_REAL))
         .warnings();
   }
 
@@ -663,7 +670,7 @@ final class NamespaceServiceTest {
     assertTrue(refusal.startsWith("0 values left; 1000000 values were passed over"), refusal);
     assertTrue(refusal.contains("never_issued"), refusal);
 
-    run(() -> service.put(CONTEXT, ORDERS, vouchers, Precondition.none(), true));
+    run(() -> service.put(CONTEXT, ORDERS, vouchers, Precondition.none(), true, FOR_REAL));
     assertEquals(ended, service.explained(request, ended));
     Preview after =
         run(() -> service.preview(CONTEXT, ORDERS, Optional.empty(), false, null, null));
@@ -675,14 +682,14 @@ final class NamespaceServiceTest {
   void aClusterRestoredByAnEarlierVersionRejectsTheNeverIssuedFlag() {
     restore(new EpochFloor(1_000_000, node.clock.millis(), false));
     Problem refused =
-        problemOf(() -> service.put(CONTEXT, ORDERS, RULE, Precondition.none(), true));
+        problemOf(() -> service.put(CONTEXT, ORDERS, RULE, Precondition.none(), true, FOR_REAL));
     assertEquals("never_issued", refused.faults().getFirst().field());
     assertEquals(List.of(), noncesOf(NamespaceCommand.PutNamespace.class));
   }
 
   @Test
   void theNeverIssuedFlagIsNotProposedInAClusterThatWasNeverRestored() {
-    run(() -> service.put(CONTEXT, ORDERS, RULE, Precondition.none(), true));
+    run(() -> service.put(CONTEXT, ORDERS, RULE, Precondition.none(), true, FOR_REAL));
     assertFalse(node.log.submitted(NamespaceCommand.PutNamespace.class).getFirst().neverIssued());
   }
 

@@ -38,7 +38,8 @@ final class AdminSteps {
         client.send(
             TenantId.DEFAULT,
             "put tenant %s %s".formatted(tenant, limits),
-            context -> client.node().tenants.putTenant(context, tenant, limits));
+            context ->
+                client.node().tenants.putTenant(context, tenant, limits, TenantLimits.Kept.NONE));
   }
 
   static Step deleteTenant(TenantId tenant) {

@@ -96,7 +96,8 @@ final class MarkSteps {
           (client, rule) -> {
             DocumentDate date = particulars.dateIn(client.cluster(), key);
             String id = particulars.print(client, key, rule, rule.alignUp(value));
-            return new ImportService.Row(id, ref, Objects.toString(date, ""), state, transaction);
+            return new ImportService.Row(
+                id, ref, Objects.toString(date, ""), state, transaction, "", "", null);
           });
     }
     boolean dryRun = dice.percent(5);
@@ -124,7 +125,14 @@ final class MarkSteps {
         String ref = Objects.requireNonNullElse(otherRef, claim.owner().ref());
         ImportService.Row row =
             new ImportService.Row(
-                claim.id(), ref, "", ImportRow.State.UNSTATED, claim.owner().transaction());
+                claim.id(),
+                ref,
+                "",
+                ImportRow.State.UNSTATED,
+                claim.owner().transaction(),
+                "",
+                "",
+                null);
         send(client, key, List.of(row), false);
       }
     };
@@ -178,7 +186,8 @@ final class MarkSteps {
   static Step importOne(
       Dice dice, long value, String ref, String transaction, ImportRow.State state) {
     NamespaceKey key = dice.namespace();
-    var row = new ImportService.Row(Long.toString(value), ref, "", state, transaction);
+    var row =
+        new ImportService.Row(Long.toString(value), ref, "", state, transaction, "", "", null);
     return client -> send(client, key, List.of(row), false);
   }
 
@@ -207,7 +216,7 @@ final class MarkSteps {
       for (int i = 0; i < Math.min(days.size(), documents.size()); i++) {
         String id = documents.get((choice + i) % documents.size()).id();
         String date = today.plusDays(days.get(i)).toString();
-        rows.add(new ImportService.Row(id, "", date, ImportRow.State.ISSUED, ""));
+        rows.add(new ImportService.Row(id, "", date, ImportRow.State.ISSUED, "", "", "", null));
       }
       if (!rows.isEmpty()) {
         client.send(

@@ -22,7 +22,11 @@ final class TenantSteps {
         client.send(
             TenantId.DEFAULT,
             "put tenant " + tenant,
-            context -> client.node().tenants.putTenant(context, tenant, TenantLimits.NONE));
+            context ->
+                client
+                    .node()
+                    .tenants
+                    .putTenant(context, tenant, TenantLimits.NONE, TenantLimits.Kept.NONE));
   }
 
   static Step setSuspended(TenantId tenant, boolean suspended) {

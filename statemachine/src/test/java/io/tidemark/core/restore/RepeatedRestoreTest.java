@@ -16,6 +16,7 @@ import io.tidemark.core.state.Store;
 import io.tidemark.core.state.View;
 import io.tidemark.core.value.PeriodLabel;
 import io.tidemark.core.value.TenantId;
+import io.tidemark.encoding.Schema;
 import io.tidemark.snapshot.SnapshotFile;
 import io.tidemark.store.LmdbStore;
 import io.tidemark.store.MemoryStore;
@@ -88,7 +89,7 @@ public class RepeatedRestoreTest {
               name -> {
                 Path home = directory.resolve(name);
                 mkdir(home);
-                return LmdbStore.openEmpty(home, MAP_BYTES);
+                return LmdbStore.openEmpty(home, MAP_BYTES, Schema.CURRENT);
               },
               directory);
           delete(directory);

@@ -8,6 +8,7 @@ import io.tidemark.core.ReplicatedState;
 import io.tidemark.core.state.Store;
 import io.tidemark.core.state.Tables;
 import io.tidemark.core.state.View;
+import io.tidemark.encoding.Schema;
 import io.tidemark.files.DurableFiles;
 import io.tidemark.replica.ratis.TestCluster;
 import io.tidemark.store.LmdbStore;
@@ -67,7 +68,8 @@ class LiveStoreTest {
         new LiveStore(
             home.resolve("live"),
             directory -> {
-              Store store = new SlowlyClosed(LmdbStore.openEmpty(directory, 1 << 20));
+              Store store =
+                  new SlowlyClosed(LmdbStore.openEmpty(directory, 1 << 20, Schema.CURRENT));
               opened.add(store);
               return store;
             });
@@ -138,7 +140,9 @@ class LiveStoreTest {
     live.replace(store -> begin(store, "a"));
     assertTrue(Files.exists(left));
     LiveStore next =
-        new LiveStore(home.resolve("live"), directory -> LmdbStore.openEmpty(directory, 1 << 20));
+        new LiveStore(
+            home.resolve("live"),
+            directory -> LmdbStore.openEmpty(directory, 1 << 20, Schema.CURRENT));
     next.clear();
     assertEquals(List.of(), DurableFiles.list(home.resolve("live")));
   }

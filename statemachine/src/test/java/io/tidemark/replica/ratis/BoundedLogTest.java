@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.tidemark.core.command.Entry;
 import io.tidemark.core.value.LogPosition;
+import io.tidemark.encoding.Schema;
 import io.tidemark.files.DurableFiles;
 import io.tidemark.replica.snapshot.SnapshotBounds;
 import io.tidemark.store.LmdbStore;
@@ -91,7 +92,7 @@ class BoundedLogTest {
     long logBytesMax = bounds.logBytesMax(segmentBytes, 0) + 5 * 70_000;
     for (Member member : cluster.members()) {
       member.useSegmentsOf(segmentBytes);
-      member.useStores(directory -> LmdbStore.openEmpty(directory, 64 << 20));
+      member.useStores(directory -> LmdbStore.openEmpty(directory, 64 << 20, Schema.CURRENT));
       member.start(cluster.group(), bounds);
     }
     Reservations reservations = Reservations.begin(cluster);

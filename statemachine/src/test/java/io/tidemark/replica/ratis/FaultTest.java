@@ -9,6 +9,7 @@ import io.tidemark.core.fault.Fault.Cause;
 import io.tidemark.core.value.IncarnationNumber;
 import io.tidemark.core.value.LogPosition;
 import io.tidemark.encoding.EntryEncoding;
+import io.tidemark.encoding.Schema;
 import io.tidemark.files.DurableFiles;
 import io.tidemark.replica.FailingStore;
 import io.tidemark.replica.disk.DurabilityMarker;
@@ -64,7 +65,7 @@ class FaultTest {
   @Test
   void aFullStoreHaltsAndNothingIsAppliedAfterwards() throws Exception {
     member.stop();
-    member.useStores(directory -> LmdbStore.openEmpty(directory, 160 << 10));
+    member.useStores(directory -> LmdbStore.openEmpty(directory, 160 << 10, Schema.CURRENT));
     member.start(cluster.group());
     cluster.register(1, 1);
     LogPosition before = member.applied();
@@ -79,7 +80,7 @@ class FaultTest {
 
     // The entries were not skipped: with a large enough store they take effect.
     member.stop();
-    member.useStores(directory -> LmdbStore.openEmpty(directory, 64 << 20));
+    member.useStores(directory -> LmdbStore.openEmpty(directory, 64 << 20, Schema.CURRENT));
     member.start(cluster.group());
     await().atMost(TestCluster.PATIENCE).until(() -> member.hasNamespace("filler-599"));
   }

@@ -18,6 +18,7 @@ import io.tidemark.core.state.ClusterRecord;
 import io.tidemark.core.state.View;
 import io.tidemark.core.value.IncarnationNumber;
 import io.tidemark.core.value.LogPosition;
+import io.tidemark.encoding.Schema;
 import io.tidemark.files.DurableFiles;
 import io.tidemark.replica.disk.SnapshotStorage;
 import io.tidemark.store.LmdbStore;
@@ -167,7 +168,7 @@ class InstallTest {
               loads.add(Thread.currentThread().getStackTrace());
               mayLoad.acquireUninterruptibly();
             }
-            return LmdbStore.openEmpty(directory, 16 << 20);
+            return LmdbStore.openEmpty(directory, 16 << 20, Schema.CURRENT);
           });
       behind.start(cluster.group());
       await().atMost(TestCluster.PATIENCE).until(() -> !loads.isEmpty());

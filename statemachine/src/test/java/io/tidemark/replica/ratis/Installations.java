@@ -3,6 +3,7 @@ package io.tidemark.replica.ratis;
 import static org.awaitility.Awaitility.await;
 
 import io.tidemark.core.value.LogPosition;
+import io.tidemark.encoding.Schema;
 import io.tidemark.replica.disk.SnapshotStorage;
 import io.tidemark.store.LmdbStore;
 import java.io.IOException;
@@ -72,7 +73,9 @@ final class Installations {
     TestCluster cluster = new TestCluster(home, 3);
     cluster
         .members()
-        .forEach(m -> m.useStores(directory -> LmdbStore.openEmpty(directory, 16 << 20)));
+        .forEach(
+            m ->
+                m.useStores(directory -> LmdbStore.openEmpty(directory, 16 << 20, Schema.CURRENT)));
     return cluster.started();
   }
 

@@ -4,6 +4,8 @@ import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.tidemark.http.HttpServer;
 import io.tidemark.http.capacity.ClientLimits;
+import io.tidemark.http.console.ConsoleConfig;
+import io.tidemark.http.edge.CorsPolicy;
 import io.tidemark.http.edge.TrustedProxies;
 import io.tidemark.http.resource.cluster.Diagnostics;
 import io.tidemark.http.resource.cluster.Release;
@@ -77,7 +79,8 @@ final class HttpPort {
             ClientLimits.Resources.ofProcess(WAITERS_MAX, false, false).http(),
             TrustedProxies.NONE);
     try {
-      return HttpServer.start(dependencies, address, null);
+      return HttpServer.start(
+          dependencies, address, null, CorsPolicy.NONE, new ConsoleConfig(true));
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

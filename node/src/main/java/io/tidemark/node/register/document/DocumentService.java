@@ -288,17 +288,7 @@ public final class DocumentService {
       boolean newestFirst) {
 
     /** Selects every document. */
-    public static final Filter ALL = new Filter(null, null, null, null, null);
-
-    /** Creates a filter that lists the oldest documents first. */
-    public Filter(
-        @Nullable String period,
-        @Nullable String series,
-        @Nullable State state,
-        @Nullable LocalDate from,
-        @Nullable LocalDate to) {
-      this(period, series, state, from, to, false);
-    }
+    public static final Filter ALL = new Filter(null, null, null, null, null, false);
   }
 
   /**

@@ -279,13 +279,7 @@ public final class ImportService {
       String transaction,
       String reason,
       String corrects,
-      @Nullable NamespaceName correctsNamespace) {
-
-    /** Creates a row that has no reason and corrects no document. */
-    public Row(String id, String ref, String date, ImportRow.State state, String transaction) {
-      this(id, ref, date, state, transaction, "", "", null);
-    }
-  }
+      @Nullable NamespaceName correctsNamespace) {}
 
   /**
    * The number that a row's ID stands for.

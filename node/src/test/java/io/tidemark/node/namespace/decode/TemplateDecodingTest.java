@@ -195,7 +195,13 @@ class TemplateDecodingTest {
     Problem refused =
         problemOf(
             () ->
-                namespaces.put(RequestContext.ofNode(), ORDERS, rule, Precondition.none(), false));
+                namespaces.put(
+                    RequestContext.ofNode(),
+                    ORDERS,
+                    rule,
+                    Precondition.none(),
+                    false,
+                    new NamespaceService.Options(false, false)));
     assertEquals("zone", refused.faults().getFirst().field());
     assertEquals("zone", problemOf(() -> preview(Optional.of(rule))).faults().getFirst().field());
   }

@@ -202,8 +202,10 @@ final class DocumentServiceTest {
         list(Filter.ALL).stream().map(document -> String.valueOf(document.date())).toList());
     assertEquals(
         List.of("2025-1", "2025-2"),
-        ids(new Filter(null, null, null, LocalDate.of(2025, 3, 1), LocalDate.of(2025, 3, 31))));
-    assertEquals(List.of("2024-1"), ids(new Filter("2024", null, null, null, null)));
+        ids(
+            new Filter(
+                null, null, null, LocalDate.of(2025, 3, 1), LocalDate.of(2025, 3, 31), false)));
+    assertEquals(List.of("2024-1"), ids(new Filter("2024", null, null, null, null, false)));
   }
 
   @Test
@@ -244,7 +246,7 @@ final class DocumentServiceTest {
                     new RegisterCommand.Import(
                         NAME, namespace.generation(), batch, false, IssueScope.UNSTATED, false)));
     Document last = granted(() -> service.cancel(CONTEXT, NAME, "r" + rows.size(), ""));
-    Filter cancelled = new Filter(null, null, State.CANCELLED, null, null);
+    Filter cancelled = new Filter(null, null, State.CANCELLED, null, null, false);
     Page first = page(cancelled, 10, Optional.empty());
     assertEquals(List.of(), first.documents());
     assertEquals(
@@ -270,7 +272,7 @@ final class DocumentServiceTest {
     assertEquals(State.CANCELLED, cancelled.state());
     assertEquals(cancelled, granted(() -> service.cancel(CONTEXT, NAME, "r11", "again")));
     assertEquals(cancelled, granted(() -> service.find(CONTEXT, NAME, "r11")));
-    assertEquals(List.of("014"), ids(new Filter(null, null, State.ISSUED, null, null)));
+    assertEquals(List.of("014"), ids(new Filter(null, null, State.ISSUED, null, null, false)));
 
     Report report = granted(() -> report(Optional.empty()));
     assertEquals(
@@ -304,7 +306,7 @@ final class DocumentServiceTest {
     record(namespace, "", 3, "A", "");
     record(namespace, "", 2, "B", "");
     assertEquals(List.of("B/001", "A/003", "B/002"), ids(Filter.ALL));
-    assertEquals(List.of("B/001", "B/002"), ids(new Filter(null, "B", null, null, null)));
+    assertEquals(List.of("B/001", "B/002"), ids(new Filter(null, "B", null, null, null, false)));
     assertEquals(3, granted(() -> report(Optional.empty())).issued());
     assertEquals(
         List.of("A/001 A/002 not_imported"), spans(granted(() -> report(Optional.of("A")))));
@@ -344,11 +346,14 @@ final class DocumentServiceTest {
         Code.WRONG_KIND,
         refused(
             () ->
-                service.list(CONTEXT, NAME, new Filter("2026", null, null, null, null), 1, none)));
+                service.list(
+                    CONTEXT, NAME, new Filter("2026", null, null, null, null, false), 1, none)));
     assertEquals(
         Code.SERIES_INVALID,
         refused(
-            () -> service.list(CONTEXT, NAME, new Filter(null, "A", null, null, null), 1, none)));
+            () ->
+                service.list(
+                    CONTEXT, NAME, new Filter(null, "A", null, null, null, false), 1, none)));
     assertEquals(
         Code.PAGE_TOKEN_INVALID,
         refused(() -> service.list(CONTEXT, NAME, Filter.ALL, 1, Optional.of("x"))));

@@ -63,7 +63,7 @@ class ImportServiceTest {
   }
 
   private static Row row(String id, String ref, String date) {
-    return new Row(id, ref, date, ImportRow.State.UNSTATED, "");
+    return new Row(id, ref, date, ImportRow.State.UNSTATED, "", "", "", null);
   }
 
   private record Read(int imported, List<Place> places) {}
@@ -131,7 +131,7 @@ class ImportServiceTest {
                   .applyTo(tables);
               tables.putCluster(running); // So that the node stays registered.
             });
-    Row row = new Row("7", "", "", ImportRow.State.UNSTATED, "t1");
+    Row row = new Row("7", "", "", ImportRow.State.UNSTATED, "t1", "", "", null);
     Grants grants =
         new Grants(List.of(new Grant(Role.ADMIN, List.of(new NamePattern(NAME.value())))));
     RequestContext restricted =

@@ -289,7 +289,7 @@ final class YearEndTest {
   }
 
   private int importRow(String id, String date) {
-    var row = new ImportService.Row(id, id, date, ImportRow.State.UNSTATED, "");
+    var row = new ImportService.Row(id, id, date, ImportRow.State.UNSTATED, "", "", "", null);
     return imports
         .importDocuments(CONTEXT, NAME, List.of(row), false, ImportService.Mode.ADD)
         .imported();
