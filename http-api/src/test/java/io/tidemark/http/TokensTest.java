@@ -12,7 +12,6 @@ import com.nimbusds.jose.jwk.gen.ECKeyGenerator;
 import com.nimbusds.jwt.SignedJWT;
 import io.tidemark.access.ApiKeyText;
 import io.tidemark.core.access.TokenIssuerRecord;
-import io.tidemark.core.value.FeatureLevel;
 import io.tidemark.http.RunningServer.Reply;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.util.ArrayList;
@@ -90,7 +89,7 @@ final class TokensTest extends SharedServer {
   void anIssuerCanBeTrustedReadAndDeleted() throws Exception {
     // One key too many causes a warning. Members that are not needed are accepted.
     List<JWK> keys = new ArrayList<>();
-    for (int i = 0; i <= TokenIssuerRecord.keysMax(FeatureLevel.LATEST); i++) {
+    for (int i = 0; i <= TokenIssuerRecord.KEYS_MAX; i++) {
       keys.add(new ECKeyGenerator(Curve.P_256).keyID("k" + i).generate());
     }
     Reply put =

@@ -100,7 +100,6 @@ public final class NamespaceService {
       boolean neverIssued,
       Options options) {
     SequenceForecast.requireKnownZone(name, rule);
-    requireSupported(name, rule);
     EpochFloor floor = state.ungated().readLocal(view -> view.cluster().floor());
     // Only a restored cluster needs the flag.
     boolean asserted = neverIssued && floor.values() > 0;
@@ -177,17 +176,6 @@ public final class NamespaceService {
     return RuleWarnings.of(view, context.caller(), name, rule, wall.millis());
   }
 
-  /** Rejects a rule above the cluster's feature level. An older member could not even decode it. */
-  private void requireSupported(NamespaceName name, NamespaceRule rule) {
-    int level = state.featureLevel();
-    if (rule.featureLevel() > level) {
-      throw ProblemException.refused(
-          Problem.Code.UNKNOWN_FEATURE,
-          "the rule of namespace %s needs feature level %d, the cluster is at %d; upgrade every member and finish the upgrade first"
-              .formatted(name, rule.featureLevel(), level));
-    }
-  }
-
   /**
    * Returns the problem for a cluster restored by an older version, whose rules for starting lines
    * still apply.
@@ -248,7 +236,6 @@ public final class NamespaceService {
       @Nullable DocumentDate date) {
     if (rule.isPresent() && rule.get().closing().hasDate()) {
       SequenceForecast.requireKnownZone(name, rule.get());
-      requireSupported(name, rule.get());
       closings.require(context, name, ClosingCheck.inZone(rule.get()), wall.millis());
     }
     TenantId tenant = context.tenant();

@@ -135,15 +135,6 @@ final class NamespaceServiceTest {
   }
 
   @Test
-  void aRuleThatAnOlderMemberCouldNotReadIsRefusedBeforeItReachesTheLog() {
-    node.setFeatureLevel(1);
-    Problem refusal = problemOf(() -> put(NamespaceRule.of(Kind.KSUID), Precondition.none()));
-    assertEquals(Problem.Code.UNKNOWN_FEATURE, refusal.code());
-    assertEquals(List.of(), noncesOf(NamespaceCommand.PutNamespace.class));
-    put(NamespaceRule.of(Kind.ULID), Precondition.none());
-  }
-
-  @Test
   void aChangeIsProposedOnBehalfOfItsCallerAndReportsWhereItIsInForce() {
     Change change = put(RULE, Precondition.none());
     assertTrue(change.created());

@@ -60,11 +60,6 @@ public record TokenIssuerRecord(
         .toList();
   }
 
-  /** Returns the maximum number of keys of a token issuer at this feature level. */
-  public static int keysMax(int featureLevel) {
-    return featureLevel < FeatureLevel.MORE_TOKEN_ISSUER_KEYS ? LEVEL_5_KEYS_MAX : KEYS_MAX;
-  }
-
   /** Returns the lowest feature level that can store this many keys. */
   static int featureLevel(List<String> keys) {
     return keys.size() > LEVEL_5_KEYS_MAX

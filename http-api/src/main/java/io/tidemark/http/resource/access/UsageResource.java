@@ -50,7 +50,7 @@ final class UsageResource {
   @Get("/tenants/{tenant}/usage")
   @Cost(Cost.Size.SMALL)
   @RequiresPermission(Permission.AUDIT)
-  @Errors({Code.TENANT_NOT_FOUND, Code.UNKNOWN_FEATURE})
+  @Errors({Code.TENANT_NOT_FOUND})
   TenantUsage getTenantUsage(
       Exchange exchange,
       @PathVariable String tenant,
@@ -76,7 +76,6 @@ final class UsageResource {
   @Get("/usage")
   @Cost(Cost.Size.LARGE)
   @RequiresPermission(Permission.CLUSTER_AUDIT)
-  @Errors(Code.UNKNOWN_FEATURE)
   UsagePage listUsage(
       Exchange exchange,
       @QueryValue @Nullable String from,

@@ -44,7 +44,7 @@ final class EncryptionResource {
   @Cost(Cost.Size.SMALL)
   @RequiresPermission(Permission.OPERATE)
   @EmptyBody
-  @Errors({Code.UNKNOWN_FEATURE, Code.MEMBER_NOT_READY, Code.MEMBER_UNFIT})
+  @Errors({Code.MEMBER_NOT_READY, Code.MEMBER_UNFIT})
   @Irreversible("encryption can't be turned off, and the data is lost without its master key")
   EncryptionStatus enableEncryption(Exchange exchange) {
     return EncryptionStatus.of(services.open().encryption().enable(exchange.context()));
@@ -55,7 +55,6 @@ final class EncryptionResource {
   @Cost(Cost.Size.SMALL)
   @RequiresPermission(Permission.OPERATE)
   @Errors({
-    Code.UNKNOWN_FEATURE,
     Code.MEMBER_NOT_READY,
     Code.MEMBER_UNFIT,
     Code.ENCRYPTION_CONFLICT,

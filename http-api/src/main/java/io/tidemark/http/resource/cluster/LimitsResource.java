@@ -12,13 +12,11 @@ import io.swagger.v3.oas.annotations.tags.Tag;
 import io.tidemark.access.Permission;
 import io.tidemark.core.limit.LimitCommand;
 import io.tidemark.http.annotation.Cost;
-import io.tidemark.http.annotation.Errors;
 import io.tidemark.http.annotation.RequiresPermission;
 import io.tidemark.http.api.cluster.LimitsReport;
 import io.tidemark.http.api.cluster.LimitsRequest;
 import io.tidemark.http.edge.Exchange;
 import io.tidemark.http.resource.Services;
-import io.tidemark.node.service.request.Problem.Code;
 
 /** {@code /v1/cluster/limits}: how far the history may grow. */
 @Controller(value = "/v1/cluster/limits", consumes = MediaType.ALL, produces = MediaType.ALL)
@@ -43,7 +41,6 @@ final class LimitsResource {
   @Patch
   @Cost(Cost.Size.SMALL)
   @RequiresPermission(Permission.OPERATE)
-  @Errors(Code.UNKNOWN_FEATURE)
   LimitsReport setLimits(Exchange exchange, @Body LimitsRequest body) {
     LimitCommand.SetLimits change =
         new LimitCommand.SetLimits(

@@ -77,13 +77,7 @@ final class DocumentsResource {
             schema = @Schema(implementation = DocumentPage.class)),
         @Content(mediaType = CsvRequests.CSV, schema = @Schema(type = "string"))
       })
-  @Errors({
-    Code.NAMESPACE_NOT_FOUND,
-    Code.WRONG_KIND,
-    Code.SERIES_INVALID,
-    Code.PAGE_TOKEN_INVALID,
-    Code.UNKNOWN_FEATURE
-  })
+  @Errors({Code.NAMESPACE_NOT_FOUND, Code.WRONG_KIND, Code.SERIES_INVALID, Code.PAGE_TOKEN_INVALID})
   HttpResponse<?> listDocuments(
       Exchange exchange,
       @PathVariable String name,
@@ -158,7 +152,6 @@ final class DocumentsResource {
     Code.DOCUMENT_NOT_FOUND,
     Code.ID_INVALID,
     Code.PART_OF_TRANSACTION,
-    Code.UNKNOWN_FEATURE,
     Code.BOOKS_CLOSED
   })
   @Irreversible("a cancelled document stays cancelled; a replacement needs a new ref")

@@ -112,7 +112,6 @@ final class FilesResource {
     Code.WRONG_KIND,
     Code.BODY_TOO_LARGE,
     Code.IMPORT_CONFLICT,
-    Code.UNKNOWN_FEATURE,
     Code.LIMIT_REACHED,
     Code.STATE_FULL,
     Code.DISK_FULL
@@ -192,13 +191,7 @@ final class FilesResource {
           @Content(
               mediaType = MediaType.APPLICATION_OCTET_STREAM,
               schema = @Schema(type = "string", format = "binary")))
-  @Errors({
-    Code.NAMESPACE_NOT_FOUND,
-    Code.WRONG_KIND,
-    Code.SERIES_INVALID,
-    Code.BODY_TOO_LARGE,
-    Code.UNKNOWN_FEATURE
-  })
+  @Errors({Code.NAMESPACE_NOT_FOUND, Code.WRONG_KIND, Code.SERIES_INVALID, Code.BODY_TOO_LARGE})
   ReconciliationReport reconcileDocuments(
       Exchange exchange,
       @PathVariable String name,

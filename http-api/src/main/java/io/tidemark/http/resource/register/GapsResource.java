@@ -120,13 +120,7 @@ final class GapsResource {
   @Post("/{name}/gaps/explain")
   @Cost(Cost.Size.LARGE)
   @RequiresPermission(Permission.MANAGE)
-  @Errors({
-    Code.NAMESPACE_NOT_FOUND,
-    Code.WRONG_KIND,
-    Code.ID_INVALID,
-    Code.LIMIT_REACHED,
-    Code.UNKNOWN_FEATURE
-  })
+  @Errors({Code.NAMESPACE_NOT_FOUND, Code.WRONG_KIND, Code.ID_INVALID, Code.LIMIT_REACHED})
   ExplainedGap explainGap(Exchange exchange, @PathVariable String name, @Body ExplainRequest body) {
     NamespaceName namespace = Requests.namespace(name);
     var typed =

@@ -42,7 +42,6 @@ final class ImportResource {
     Code.WRONG_KIND,
     Code.ID_INVALID,
     Code.IMPORT_CONFLICT,
-    Code.UNKNOWN_FEATURE,
     Code.LIMIT_REACHED,
     Code.STATE_FULL,
     Code.DISK_FULL,

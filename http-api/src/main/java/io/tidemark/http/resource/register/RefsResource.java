@@ -70,13 +70,7 @@ final class RefsResource {
       name = "ref",
       in = ParameterIn.PATH,
       description = "the document's reference, which may have slashes")
-  @Errors({
-    Code.NAMESPACE_NOT_FOUND,
-    Code.REF_NOT_FOUND,
-    Code.REF_AMBIGUOUS,
-    Code.UNKNOWN_FEATURE,
-    Code.BOOKS_CLOSED
-  })
+  @Errors({Code.NAMESPACE_NOT_FOUND, Code.REF_NOT_FOUND, Code.REF_AMBIGUOUS, Code.BOOKS_CLOSED})
   @Irreversible("a cancelled document stays cancelled; a replacement needs a new ref")
   Document cancelDocument(
       Exchange exchange,
