@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Compares the followers with their leader and with each other, by their {@link Defect}s.
  *
- * @param probe corrects the reports, which may be old or of an earlier version; null without one
+ * @param probe corrects the reports, which may be old; null without one
  */
 record Successors(Observation seen, @Nullable ProbeResult probe) {
 

@@ -28,7 +28,8 @@ enum Condition {
   DRAINED(Kind.OTHER),
   /** All voters prefer the zone of the members that have this condition. */
   IN_PREFERRED_ZONE(Kind.OTHER),
-  VERSION_1_2(Kind.OTHER),
+  /** Its reports don't show a drain yet, although its status does. */
+  DRAIN_UNREPORTED(Kind.OTHER),
 
   /** Its reports are a second old, and half of its responses are late. */
   LATE_REPORTS(Kind.REPORTS),

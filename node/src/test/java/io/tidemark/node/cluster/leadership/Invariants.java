@@ -4,7 +4,6 @@ import static io.tidemark.node.cluster.leadership.Condition.CRAWLS_AS_LEADER;
 import static io.tidemark.node.cluster.leadership.Condition.DRAINED;
 import static io.tidemark.node.cluster.leadership.Condition.IN_PREFERRED_ZONE;
 import static io.tidemark.node.cluster.leadership.Condition.NO_ARCHIVE;
-import static io.tidemark.node.cluster.leadership.Condition.VERSION_1_2;
 
 import io.tidemark.core.archive.ArchiveMode;
 import java.util.Arrays;
@@ -139,7 +138,7 @@ final class Invariants {
   }
 
   private boolean mayKeepMoving() {
-    return anyHas(CRAWLS_AS_LEADER) || (anyHas(VERSION_1_2) && anyHas(DRAINED));
+    return anyHas(CRAWLS_AS_LEADER);
   }
 
   private boolean anyHas(Condition condition) {

@@ -133,7 +133,7 @@ enum Mutant {
       "reason == Reason.ARCHIVE",
       "false"),
   STATUS_NOT_ASKED_FOR_DRAINING(
-      Scenario.SLOW_LEADER_SEES_DRAINED_VOTERS_OF_1_2,
+      Scenario.SLOW_LEADER_SEES_UNREPORTED_DRAINS,
       "Successors",
       ": response.draining()",
       ": false"),

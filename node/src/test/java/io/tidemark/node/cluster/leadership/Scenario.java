@@ -6,6 +6,7 @@ import static io.tidemark.node.cluster.leadership.Condition.CLOSED_PORT;
 import static io.tidemark.node.cluster.leadership.Condition.CRAWLS_AS_LEADER;
 import static io.tidemark.node.cluster.leadership.Condition.DOWN;
 import static io.tidemark.node.cluster.leadership.Condition.DRAINED;
+import static io.tidemark.node.cluster.leadership.Condition.DRAIN_UNREPORTED;
 import static io.tidemark.node.cluster.leadership.Condition.FSYNC_1300_MILLIS;
 import static io.tidemark.node.cluster.leadership.Condition.FSYNC_3000_MILLIS;
 import static io.tidemark.node.cluster.leadership.Condition.FSYNC_400_MILLIS;
@@ -20,7 +21,6 @@ import static io.tidemark.node.cluster.leadership.Condition.OVERLOADED_AS_LEADER
 import static io.tidemark.node.cluster.leadership.Condition.READS_CRAWL;
 import static io.tidemark.node.cluster.leadership.Condition.READS_HANG;
 import static io.tidemark.node.cluster.leadership.Condition.READS_SLOW;
-import static io.tidemark.node.cluster.leadership.Condition.VERSION_1_2;
 
 import io.tidemark.node.cluster.leadership.Situation.Fault;
 import java.util.List;
@@ -128,9 +128,9 @@ enum Scenario {
       at(10_000)),
 
   DRAINED_LEADER_SKIPS_A_VOTER_THAT_DOES_NOT_SERVE(
-      three(fault(DRAINED, 1, 2), fault(VERSION_1_2, 2), fault(DOWN, 3)), Scenario::stays),
-  SLOW_LEADER_SEES_DRAINED_VOTERS_OF_1_2(
-      three(fault(FSYNC_400_MILLIS, 1), fault(DRAINED, 2, 3), fault(VERSION_1_2, 2, 3)),
+      three(fault(DRAINED, 1, 2), fault(DRAIN_UNREPORTED, 2), fault(DOWN, 3)), Scenario::stays),
+  SLOW_LEADER_SEES_UNREPORTED_DRAINS(
+      three(fault(FSYNC_400_MILLIS, 1), fault(DRAINED, 2, 3), fault(DRAIN_UNREPORTED, 2, 3)),
       Scenario::stays),
   LESSER_PAUSE_DELAYS_NO_GRAVER_MOVE(
       three(

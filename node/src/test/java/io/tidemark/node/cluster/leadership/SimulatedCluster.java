@@ -3,7 +3,6 @@ package io.tidemark.node.cluster.leadership;
 import static io.tidemark.node.cluster.leadership.Condition.DOWN;
 import static io.tidemark.node.cluster.leadership.Condition.DRAINED;
 import static io.tidemark.node.cluster.leadership.Condition.IN_PREFERRED_ZONE;
-import static io.tidemark.node.cluster.leadership.Condition.VERSION_1_2;
 import static io.tidemark.node.cluster.leadership.ProgressWatch.POLL_MILLIS;
 
 import io.tidemark.core.archive.ArchiveMode;
@@ -24,7 +23,7 @@ final class SimulatedCluster {
   private static final long WARM_UP_MILLIS = 3_000;
 
   /** These are settings, which a member has from its start. */
-  private static final Set<Condition> SETTINGS = Set.of(IN_PREFERRED_ZONE, VERSION_1_2);
+  private static final Set<Condition> SETTINGS = Set.of(IN_PREFERRED_ZONE);
 
   /**
    * A transfer or resignation that a leader has started.

@@ -2,11 +2,11 @@ package io.tidemark.node.cluster.leadership;
 
 import static io.tidemark.node.cluster.leadership.Condition.DOWN;
 import static io.tidemark.node.cluster.leadership.Condition.DRAINED;
+import static io.tidemark.node.cluster.leadership.Condition.DRAIN_UNREPORTED;
 import static io.tidemark.node.cluster.leadership.Condition.IN_PREFERRED_ZONE;
 import static io.tidemark.node.cluster.leadership.Condition.LATE_REPORTS;
 import static io.tidemark.node.cluster.leadership.Condition.NO_ARCHIVE;
 import static io.tidemark.node.cluster.leadership.Condition.NO_REPORTS;
-import static io.tidemark.node.cluster.leadership.Condition.VERSION_1_2;
 import static io.tidemark.node.cluster.leadership.SimulatedRaft.ELECTION_MILLIS_MAX;
 
 import io.tidemark.core.archive.ArchiveMode;
@@ -15,7 +15,6 @@ import io.tidemark.node.cluster.peer.MemberHealth;
 import io.tidemark.node.cluster.peer.MemberStatus;
 import io.tidemark.node.cluster.peer.Vitals;
 import io.tidemark.node.config.Zones;
-import java.util.Comparator;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.OptionalLong;
@@ -90,23 +89,11 @@ final class SimulatedMember
     progress.poll();
     if (!raft.has(DRAINED)) {
       service.resumed();
-    } else if (!raft.has(VERSION_1_2)) {
+    } else {
       var _ = service.drained();
-    } else if (raft.leads() && cluster.nowMillis() % 1_000 == 0) {
-      leaveLikeVersion12();
     }
     service.poll();
     majority.poll();
-  }
-
-  /** A drained leader of that version hands over to any voter that serves. */
-  private void leaveLikeVersion12() {
-    cluster.members.stream()
-        .filter(voter -> canCall(voter.raft) && voter.serves())
-        .max(
-            Comparator.comparing((SimulatedMember voter) -> voter.canWriteArchive())
-                .thenComparing(voter -> voter.previousReport.fitToLead()))
-        .ifPresent(voter -> transferTo(voter.self(), 2_000));
   }
 
   private boolean serves() {
@@ -142,17 +129,14 @@ final class SimulatedMember
 
   /** Responds to the roll call of all other members. */
   void report() {
-    MemberHealth current = health().withDraining(raft.has(DRAINED) && !raft.has(VERSION_1_2));
+    MemberHealth current = health().withDraining(raft.has(DRAINED) && !raft.has(DRAIN_UNREPORTED));
     boolean late = cluster.nowMillis() / 1_000 % 2 == 0;
     for (SimulatedMember caller : cluster.members) {
       if (caller != this) {
         boolean delayed =
             raft.has(LATE_REPORTS) || raft.isOverloaded() || caller.raft.isOverloaded();
         MemberHealth sent = raft.has(LATE_REPORTS) ? previousReport : current;
-        caller.call(
-            raft,
-            caller.raft.has(VERSION_1_2) ? sent.withDraining(false) : sent,
-            delayed && late ? 500 : 1);
+        caller.call(raft, sent, delayed && late ? 500 : 1);
       }
     }
     previousReport = current;
@@ -185,24 +169,12 @@ final class SimulatedMember
   public CompletableFuture<MemberStatus> status(NodeName voter) {
     SimulatedMember peer = cluster.member(voter);
     boolean responds = canCall(peer.raft);
-    return cluster.after(
-        responds ? 0 : STATUS_MILLIS_MAX, () -> peer.ownStatus(responds, !raft.has(VERSION_1_2)));
+    return cluster.after(responds ? 0 : STATUS_MILLIS_MAX, () -> peer.ownStatus(responds));
   }
 
-  private MemberStatus ownStatus(boolean responds, boolean showsDraining) {
+  private MemberStatus ownStatus(boolean responds) {
     Vitals vitals =
-        new Vitals(
-            showsDraining && raft.has(DRAINED),
-            0,
-            0,
-            -1,
-            0,
-            null,
-            null,
-            null,
-            zones(),
-            false,
-            null);
+        new Vitals(raft.has(DRAINED), 0, 0, -1, 0, null, null, null, zones(), false, null);
     return new MemberStatus(
         raft.name,
         MemberStatus.Role.VOTER,
