@@ -153,7 +153,7 @@ final class TenantsResource {
   @Cost(Cost.Size.SMALL)
   @RequiresPermission(Permission.ROOT)
   @EmptyBody
-  @Errors({Code.TENANT_NOT_FOUND, Code.TENANT_IN_USE, Code.UNKNOWN_FEATURE})
+  @Errors({Code.TENANT_NOT_FOUND, Code.TENANT_IN_USE})
   Tenant suspendTenant(Exchange exchange, @PathVariable String tenant) {
     return Tenant.of(service().setSuspended(exchange.context(), name(tenant), true));
   }
@@ -163,7 +163,7 @@ final class TenantsResource {
   @Cost(Cost.Size.SMALL)
   @RequiresPermission(Permission.ROOT)
   @EmptyBody
-  @Errors({Code.TENANT_NOT_FOUND, Code.UNKNOWN_FEATURE})
+  @Errors(Code.TENANT_NOT_FOUND)
   Tenant resumeTenant(Exchange exchange, @PathVariable String tenant) {
     return Tenant.of(service().setSuspended(exchange.context(), name(tenant), false));
   }
@@ -177,7 +177,7 @@ final class TenantsResource {
   @Cost(Cost.Size.SMALL)
   @RequiresPermission(Permission.ROOT)
   @EmptyBody
-  @Errors({Code.TENANT_NOT_FOUND, Code.TENANT_IN_USE, Code.LIMIT_REACHED, Code.UNKNOWN_FEATURE})
+  @Errors({Code.TENANT_NOT_FOUND, Code.TENANT_IN_USE, Code.LIMIT_REACHED})
   Tenant undeleteTenant(Exchange exchange, @PathVariable String tenant) {
     TenantId name = name(tenant);
     // Read first: a failure after the change would be reported as a refusal.
@@ -197,7 +197,7 @@ final class TenantsResource {
   @Cost(Cost.Size.SMALL)
   @RequiresPermission(Permission.ROOT)
   @EmptyBody
-  @Errors({Code.TENANT_NOT_FOUND, Code.TENANT_IN_USE, Code.LIMIT_REACHED, Code.UNKNOWN_FEATURE})
+  @Errors({Code.TENANT_NOT_FOUND, Code.TENANT_IN_USE, Code.LIMIT_REACHED})
   @Irreversible("the tenant's documents and usage are erased, and its name is never used again")
   Tenant purgeTenant(
       Exchange exchange,

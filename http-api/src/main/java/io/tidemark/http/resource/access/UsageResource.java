@@ -50,7 +50,7 @@ final class UsageResource {
   @Get("/tenants/{tenant}/usage")
   @Cost(Cost.Size.SMALL)
   @RequiresPermission(Permission.AUDIT)
-  @Errors({Code.TENANT_NOT_FOUND})
+  @Errors(Code.TENANT_NOT_FOUND)
   TenantUsage getTenantUsage(
       Exchange exchange,
       @PathVariable String tenant,

@@ -93,7 +93,6 @@ final class MarksResource {
     Code.TRANSACTIONS_OPEN,
     Code.WRONG_KIND,
     Code.SERIES_INVALID,
-    Code.UNKNOWN_FEATURE,
     Code.LIMIT_REACHED,
     Code.DISK_FULL,
     Code.IDEMPOTENCY_KEY_REUSED,
@@ -142,7 +141,6 @@ final class MarksResource {
     Code.WRONG_KIND,
     Code.RULE_INVALID,
     Code.SERIES_INVALID,
-    Code.UNKNOWN_FEATURE,
     Code.BOOKS_CLOSED
   })
   @Irreversible("the counter never moves back, and the format of the IDs is frozen")
@@ -194,8 +192,7 @@ final class MarksResource {
     Code.TRANSACTIONS_OPEN,
     Code.WRONG_KIND,
     Code.RULE_INVALID,
-    Code.LIMIT_REACHED,
-    Code.UNKNOWN_FEATURE
+    Code.LIMIT_REACHED
   })
   @Irreversible("the hold can't be put back, and the counters never move back")
   Resumed resumeNamespace(Exchange exchange, @PathVariable String name, @Body ResumeRequest body) {
