@@ -6,7 +6,6 @@ import io.tidemark.server.command.ExitCode;
 import io.tidemark.tools.client.ApiCall;
 import io.tidemark.tools.client.ApiResult;
 import io.tidemark.tools.client.ClientOptions;
-import io.tidemark.tools.output.Columns;
 import io.tidemark.tools.output.CommandOutput;
 import io.tidemark.tools.output.Pages;
 import java.util.ArrayList;
@@ -53,13 +52,7 @@ final class ApiKeyNamesCommand implements Callable<Integer> {
             .collect(Collectors.toMap(NamedPrincipal::principal, NamedPrincipal::name));
     List<List<String>> rows =
         principals.stream().map(each -> Pages.cells(each, names.get(each))).toList();
-    CommandOutput.print(
-        spec,
-        switch (client.output()) {
-          case JSON -> response.text();
-          case PLAIN -> Columns.tabbed(rows);
-          case TABLE -> Columns.aligned(List.of("PRINCIPAL", "NAME"), rows);
-        });
+    CommandOutput.printRows(spec, client, response, List.of("PRINCIPAL", "NAME"), rows);
     return ExitCode.OK.code();
   }
 }

@@ -2,7 +2,6 @@ package io.tidemark.tools.access;
 
 import io.tidemark.http.api.access.Token;
 import io.tidemark.http.api.access.TokenRequest;
-import io.tidemark.server.command.ExitCode;
 import io.tidemark.tools.client.ApiCall;
 import io.tidemark.tools.client.ApiResult;
 import io.tidemark.tools.client.ClientOptions;
@@ -41,15 +40,6 @@ final class TokenCreateCommand implements Callable<Integer> {
   public Integer call() {
     ApiResult result =
         client.call(ApiCall.mutation("POST", "/v1/tokens", new TokenRequest(expiresIn)));
-    if (!(result instanceof ApiResult.Response response) || !response.succeeded()) {
-      return CommandOutput.print(spec, result);
-    }
-    CommandOutput.print(
-        spec,
-        switch (client.output()) {
-          case JSON -> response.text();
-          case PLAIN, TABLE -> response.as(Token.class).token();
-        });
-    return ExitCode.OK.code();
+    return CommandOutput.print(spec, client, result, Token.class, Token::token, Token::token);
   }
 }

@@ -7,7 +7,6 @@ import io.tidemark.server.command.ExitCode;
 import io.tidemark.tools.client.ApiCall;
 import io.tidemark.tools.client.ApiResult;
 import io.tidemark.tools.client.ClientOptions;
-import io.tidemark.tools.output.Columns;
 import io.tidemark.tools.output.CommandOutput;
 import io.tidemark.tools.output.Pages;
 import java.time.Instant;
@@ -49,13 +48,7 @@ final class ClusterFindingsCommand implements Callable<Integer> {
               + (each.advice() == null ? "" : ". " + each.advice());
       rows.add(Pages.cells(each.severity(), each.check(), text));
     }
-    CommandOutput.print(
-        spec,
-        switch (client.output()) {
-          case JSON -> response.text();
-          case PLAIN -> Columns.tabbed(rows);
-          case TABLE -> Columns.aligned(List.of("SEVERITY", "CHECK", "FINDING"), rows);
-        });
+    CommandOutput.printRows(spec, client, response, List.of("SEVERITY", "CHECK", "FINDING"), rows);
     boolean critical = Verdict.of(findings).level() == Level.CRITICAL;
     return (critical ? ExitCode.UNHEALTHY : ExitCode.OK).code();
   }

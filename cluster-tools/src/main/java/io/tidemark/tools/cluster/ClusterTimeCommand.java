@@ -5,7 +5,6 @@ import io.tidemark.server.command.ExitCode;
 import io.tidemark.tools.client.ApiCall;
 import io.tidemark.tools.client.ApiResult;
 import io.tidemark.tools.client.ClientOptions;
-import io.tidemark.tools.output.Columns;
 import io.tidemark.tools.output.CommandOutput;
 import java.util.List;
 import java.util.Objects;
@@ -46,15 +45,12 @@ final class ClusterTimeCommand implements Callable<Integer> {
                 Objects.toString(time.heldTime(), "-"),
                 Objects.toString(time.stepLimit(), "-"),
                 Objects.toString(time.jumpLimit(), "-")));
-    CommandOutput.print(
+    CommandOutput.printRows(
         spec,
-        switch (client.output()) {
-          case JSON -> response.text();
-          case PLAIN -> Columns.tabbed(rows);
-          case TABLE ->
-              Columns.aligned(
-                  List.of("REPLICATED TIME", "HELD STEP TO", "STEP LIMIT", "JUMP LIMIT"), rows);
-        });
+        client,
+        response,
+        List.of("REPLICATED TIME", "HELD STEP TO", "STEP LIMIT", "JUMP LIMIT"),
+        rows);
     return ExitCode.OK.code();
   }
 }

@@ -5,7 +5,6 @@ import io.tidemark.server.command.ExitCode;
 import io.tidemark.tools.client.ApiCall;
 import io.tidemark.tools.client.ApiResult;
 import io.tidemark.tools.client.ClientOptions;
-import io.tidemark.tools.output.Columns;
 import io.tidemark.tools.output.CommandOutput;
 import io.tidemark.tools.output.Pages;
 import java.util.List;
@@ -39,13 +38,8 @@ final class ClusterTrafficCommand implements Callable<Integer> {
                     Pages.cells(
                         node.name(), node.role(), node.ids(), node.requests(), node.errors()))
             .toList();
-    CommandOutput.print(
-        spec,
-        switch (client.output()) {
-          case JSON -> response.text();
-          case PLAIN -> Columns.tabbed(rows);
-          case TABLE -> Columns.aligned(List.of("NODE", "ROLE", "IDS", "REQUESTS", "ERRORS"), rows);
-        });
+    CommandOutput.printRows(
+        spec, client, response, List.of("NODE", "ROLE", "IDS", "REQUESTS", "ERRORS"), rows);
     return ExitCode.OK.code();
   }
 }

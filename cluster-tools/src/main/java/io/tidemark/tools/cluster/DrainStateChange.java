@@ -2,7 +2,6 @@ package io.tidemark.tools.cluster;
 
 import io.tidemark.http.api.cluster.DrainRequest;
 import io.tidemark.http.api.cluster.DrainState;
-import io.tidemark.server.command.ExitCode;
 import io.tidemark.tools.client.ApiCall;
 import io.tidemark.tools.client.ApiResult;
 import io.tidemark.tools.client.ClientOptions;
@@ -36,17 +35,7 @@ record DrainStateChange(String node, String verb, DrainRequest body) {
     String path = "/v1/cluster/members/%s/%s".formatted(UrlEncoding.pathSegment(node), verb);
     // Draining and undraining are idempotent.
     ApiResult result = client.call(ApiCall.idempotent("POST", path, body));
-    if (!(result instanceof ApiResult.Response response) || !response.succeeded()) {
-      return CommandOutput.print(spec, result);
-    }
-    CommandOutput.print(
-        spec,
-        switch (client.output()) {
-          case JSON -> response.text();
-          case PLAIN -> node;
-          case TABLE -> sentence(response.as(DrainState.class));
-        });
-    return ExitCode.OK.code();
+    return CommandOutput.print(spec, client, result, DrainState.class, _ -> node, this::sentence);
   }
 
   private String sentence(DrainState state) {

@@ -6,7 +6,6 @@ import io.tidemark.server.command.ExitCode;
 import io.tidemark.tools.client.ApiCall;
 import io.tidemark.tools.client.ApiResult;
 import io.tidemark.tools.client.ClientOptions;
-import io.tidemark.tools.output.Columns;
 import io.tidemark.tools.output.CommandOutput;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -42,13 +41,7 @@ final class LimitsCommand implements Callable<Integer> {
     LimitsReport limits = response.as(LimitsReport.class);
     List<List<String>> rows =
         limits.byName().entrySet().stream().map(use -> row(use.getKey(), use.getValue())).toList();
-    CommandOutput.print(
-        spec,
-        switch (client.output()) {
-          case JSON -> response.text();
-          case PLAIN -> Columns.tabbed(rows);
-          case TABLE -> Columns.aligned(List.of("NAME", "USED", "LIMIT"), rows);
-        });
+    CommandOutput.printRows(spec, client, response, List.of("NAME", "USED", "LIMIT"), rows);
     return ExitCode.OK.code();
   }
 

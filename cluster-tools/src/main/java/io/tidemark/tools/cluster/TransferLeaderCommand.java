@@ -2,7 +2,6 @@ package io.tidemark.tools.cluster;
 
 import io.tidemark.http.api.cluster.Transfer;
 import io.tidemark.http.api.cluster.TransferRequest;
-import io.tidemark.server.command.ExitCode;
 import io.tidemark.tools.client.ApiCall;
 import io.tidemark.tools.client.ApiResult;
 import io.tidemark.tools.client.ClientOptions;
@@ -47,21 +46,12 @@ final class TransferLeaderCommand implements Callable<Integer> {
             node == null
                 ? ApiCall.mutation("POST", path, body)
                 : ApiCall.idempotent("POST", path, body));
-    if (!(result instanceof ApiResult.Response response) || !response.succeeded()) {
-      return CommandOutput.print(spec, result);
-    }
-    Transfer transfer = response.as(Transfer.class);
-    CommandOutput.print(
-        spec,
-        switch (client.output()) {
-          case JSON -> response.text();
-          case PLAIN -> transfer.leader();
-          case TABLE ->
-              "%s leads, after %s"
-                  .formatted(
-                      transfer.leader(),
-                      Objects.requireNonNullElse(transfer.from(), Columns.NOTHING));
-        });
-    return ExitCode.OK.code();
+    return CommandOutput.print(
+        spec, client, result, Transfer.class, Transfer::leader, TransferLeaderCommand::sentence);
+  }
+
+  private static String sentence(Transfer transfer) {
+    return "%s leads, after %s"
+        .formatted(transfer.leader(), Objects.requireNonNullElse(transfer.from(), Columns.NOTHING));
   }
 }

@@ -33,24 +33,21 @@ final class UpgradeFinishCommand implements Callable<Integer> {
       return ExitCode.FAILED.code();
     }
     ApiResult result = client.call(ApiCall.idempotent("POST", "/v1/cluster/upgrade/finish", null));
-    if (!(result instanceof ApiResult.Response response) || !response.succeeded()) {
-      return CommandOutput.print(spec, result);
-    }
-    FinishedUpgrade finished = response.as(FinishedUpgrade.class);
-    CommandOutput.print(
+    return CommandOutput.print(
         spec,
-        switch (client.output()) {
-          case JSON -> response.text();
-          case PLAIN -> String.valueOf(finished.featureLevel());
-          case TABLE ->
-              finished.previousLevel() == finished.featureLevel()
-                  ? UpgradeCommand.awaitsThisVersion(finished.featureLevel())
-                      .orElse(
-                          "the upgrade was finished already; the feature level is %d"
-                              .formatted(finished.featureLevel()))
-                  : "the upgrade is finished; the feature level rose from %d to %d"
-                      .formatted(finished.previousLevel(), finished.featureLevel());
-        });
-    return ExitCode.OK.code();
+        client,
+        result,
+        FinishedUpgrade.class,
+        finished -> String.valueOf(finished.featureLevel()),
+        UpgradeFinishCommand::sentence);
+  }
+
+  private static String sentence(FinishedUpgrade finished) {
+    int level = finished.featureLevel();
+    return finished.previousLevel() == level
+        ? UpgradeCommand.awaitsThisVersion(level)
+            .orElse("the upgrade was finished already; the feature level is %d".formatted(level))
+        : "the upgrade is finished; the feature level rose from %d to %d"
+            .formatted(finished.previousLevel(), level);
   }
 }

@@ -2,9 +2,12 @@ package io.tidemark.tools.output;
 
 import io.tidemark.server.command.ExitCode;
 import io.tidemark.tools.client.ApiResult;
+import io.tidemark.tools.client.ClientOptions;
 import io.tidemark.tools.client.CommandHints;
 import io.tidemark.tools.client.Failure;
 import java.io.PrintWriter;
+import java.util.List;
+import java.util.function.Function;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 
@@ -23,6 +26,48 @@ public final class CommandOutput {
       case ApiResult.Unreachable unreachable -> fail(spec, Failure.of(unreachable));
       case ApiResult.Unknown unknown -> fail(spec, Failure.of(unknown));
     };
+  }
+
+  /**
+   * Prints a successful response in the chosen format, or else the error. Returns the exit code.
+   *
+   * @param type what the response's body is read as
+   */
+  public static <T> int print(
+      CommandSpec spec,
+      ClientOptions client,
+      ApiResult result,
+      Class<T> type,
+      Function<T, String> plain,
+      Function<T, String> table) {
+    if (!(result instanceof ApiResult.Response response) || !response.succeeded()) {
+      return print(spec, result);
+    }
+    T body = response.as(type);
+    print(
+        spec,
+        switch (client.output()) {
+          case JSON -> response.text();
+          case PLAIN -> plain.apply(body);
+          case TABLE -> table.apply(body);
+        });
+    return ExitCode.OK.code();
+  }
+
+  /** Prints the rows of a successful response in the chosen format. */
+  public static void printRows(
+      CommandSpec spec,
+      ClientOptions client,
+      ApiResult.Response response,
+      List<String> header,
+      List<List<String>> rows) {
+    print(
+        spec,
+        switch (client.output()) {
+          case JSON -> response.text();
+          case PLAIN -> Columns.tabbed(rows);
+          case TABLE -> Columns.aligned(header, rows);
+        });
   }
 
   /** Prints data, adding a final newline if it is missing. */

@@ -20,13 +20,7 @@ public final class Fields {
     if (!(result instanceof ApiResult.Response response) || !response.succeeded()) {
       return CommandOutput.print(spec, result);
     }
-    CommandOutput.print(
-        spec,
-        switch (client.output()) {
-          case JSON -> response.text();
-          case TABLE -> Columns.aligned(List.of("FIELD", "VALUE"), rows(response));
-          case PLAIN -> Columns.tabbed(rows(response));
-        });
+    CommandOutput.printRows(spec, client, response, List.of("FIELD", "VALUE"), rows(response));
     return ExitCode.OK.code();
   }
 

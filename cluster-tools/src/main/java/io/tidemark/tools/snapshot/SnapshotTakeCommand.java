@@ -2,7 +2,6 @@ package io.tidemark.tools.snapshot;
 
 import io.tidemark.http.api.cluster.Cluster;
 import io.tidemark.http.api.cluster.Snapshot;
-import io.tidemark.server.command.ExitCode;
 import io.tidemark.tools.client.ApiCall;
 import io.tidemark.tools.client.ApiResult;
 import io.tidemark.tools.client.ClientOptions;
@@ -57,17 +56,13 @@ final class SnapshotTakeCommand implements Callable<Integer> {
                 "{}")
             .withResponseTimeout(RESPONSE_MILLIS_MAX);
     ApiResult result = client.call(take);
-    if (!(result instanceof ApiResult.Response response) || !response.succeeded()) {
-      return CommandOutput.print(spec, result);
-    }
-    CommandOutput.print(
+    return CommandOutput.print(
         spec,
-        switch (client.output()) {
-          case JSON -> response.text();
-          case PLAIN -> String.valueOf(response.as(Snapshot.class).index());
-          case TABLE -> sentence(response.as(Snapshot.class));
-        });
-    return ExitCode.OK.code();
+        client,
+        result,
+        Snapshot.class,
+        snapshot -> String.valueOf(snapshot.index()),
+        SnapshotTakeCommand::sentence);
   }
 
   private static String sentence(Snapshot snapshot) {
