@@ -2,7 +2,10 @@ package io.tidemark.tools.client;
 
 import io.tidemark.node.config.ApiKeyFile;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.time.format.DateTimeParseException;
 import java.util.List;
+import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -15,6 +18,7 @@ import picocli.CommandLine.Spec.Target;
 
 /** The options shared by all commands that connect to a cluster. */
 public final class ClientOptions {
+  private static final Duration WAIT_MAX = Duration.ofHours(24);
   private static final String KEY_OF_ENVIRONMENT =
       Objects.requireNonNullElse(System.getenv("TIDEMARK_API_KEY"), "");
 
@@ -168,5 +172,20 @@ public final class ClientOptions {
   /** Returns the request addressed to the tenant given by {@code --tenant}, if any. */
   public ApiCall addressed(ApiCall call) {
     return tenant.isEmpty() ? call : call.forTenant(tenant);
+  }
+
+  /** Parses the value of an option that limits a wait. */
+  public static Duration parseWait(CommandSpec spec, String option, String text) {
+    try {
+      Duration parsed = Duration.parse("PT" + text.toUpperCase(Locale.ROOT));
+      if (!parsed.isNegative() && parsed.compareTo(WAIT_MAX) <= 0) {
+        return parsed;
+      }
+    } catch (DateTimeParseException e) {
+      // Reported below.
+    }
+    throw new ParameterException(
+        spec.commandLine(),
+        "%s: '%s' is not a time of up to 24h, such as 30s or 10m".formatted(option, text));
   }
 }

@@ -1,8 +1,7 @@
 package io.tidemark.tools.cluster;
 
+import io.tidemark.tools.client.ClientOptions;
 import java.time.Duration;
-import java.time.format.DateTimeParseException;
-import java.util.Locale;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
@@ -11,8 +10,6 @@ import picocli.CommandLine.Spec.Target;
 
 /** The options of commands that may have to wait for a node. */
 final class MemberOptions {
-
-  private static final Duration WAIT_MAX = Duration.ofHours(24);
 
   @Spec(Target.MIXEE)
   private CommandSpec spec;
@@ -30,16 +27,6 @@ final class MemberOptions {
    * @throws ParameterException if it is invalid
    */
   Duration duration() {
-    try {
-      Duration parsed = Duration.parse("PT" + wait.toUpperCase(Locale.ROOT));
-      if (!parsed.isNegative() && parsed.compareTo(WAIT_MAX) <= 0) {
-        return parsed;
-      }
-    } catch (DateTimeParseException e) {
-      // Reported below.
-    }
-    throw new ParameterException(
-        spec.commandLine(),
-        "--wait: '%s' is not a time of up to 24h, such as 30s or 10m".formatted(wait));
+    return ClientOptions.parseWait(spec, "--wait", wait);
   }
 }

@@ -6,7 +6,6 @@ import io.tidemark.tools.client.ClientOptions;
 import io.tidemark.tools.client.Failure;
 import io.tidemark.tools.output.CommandOutput;
 import java.time.Duration;
-import java.time.format.DateTimeParseException;
 import java.util.Locale;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
@@ -32,8 +31,6 @@ import picocli.CommandLine.Spec;
       "  tidemark cluster reconcile --voters n1=10.0.0.1:7400,n2=10.0.0.2:7400,n3=10.0.0.3:7400"
     })
 public final class ReconcileCommand implements Callable<Integer> {
-
-  private static final Duration TIMEOUT_MAX = Duration.ofHours(24);
 
   @Spec private CommandSpec spec;
   @Mixin private ClientOptions client;
@@ -68,7 +65,7 @@ public final class ReconcileCommand implements Callable<Integer> {
   @Override
   public Integer call() throws InterruptedException {
     WantedVoters target = target();
-    Duration limit = timeout();
+    Duration limit = ClientOptions.parseWait(spec, "--timeout", timeout);
     if (watch && dryRun) {
       throw new ParameterException(spec.commandLine(), "give only one of --watch and --dry-run");
     }
@@ -131,19 +128,5 @@ public final class ReconcileCommand implements Callable<Integer> {
     } catch (IllegalArgumentException e) {
       throw new ParameterException(spec.commandLine(), "--voters: " + e.getMessage(), e);
     }
-  }
-
-  private Duration timeout() {
-    try {
-      Duration parsed = Duration.parse("PT" + timeout.toUpperCase(Locale.ROOT));
-      if (!parsed.isNegative() && parsed.compareTo(TIMEOUT_MAX) <= 0) {
-        return parsed;
-      }
-    } catch (DateTimeParseException e) {
-      // Reported below.
-    }
-    throw new ParameterException(
-        spec.commandLine(),
-        "--timeout: '%s' is not a time of up to 24h, such as 30s or 10m".formatted(timeout));
   }
 }
