@@ -15,9 +15,9 @@ final class ProgressFindingsTest {
 
   private static final MemberHealth HEALTHY = late(Map.of());
   private static final MemberHealth STALLED =
-      new MemberHealth(1, true, "its disk hangs", "", 0, Map.of());
+      new MemberHealth(1, true, "its disk hangs", "", 0, Map.of(), Map.of(), "", 0, "", 0);
   private static final MemberHealth SLOW =
-      new MemberHealth(1, true, "", "its disk is slow", 800, Map.of());
+      new MemberHealth(1, true, "", "its disk is slow", 800, Map.of(), Map.of(), "", 0, "", 0);
 
   @Test
   void membersOfAnEarlierVersionRaiseNoFinding() {
@@ -113,7 +113,7 @@ final class ProgressFindingsTest {
   }
 
   private static MemberHealth late(Map<String, Integer> responses) {
-    return new MemberHealth(1, true, "", "", 0, responses);
+    return new MemberHealth(1, true, "", "", 0, responses, Map.of(), "", 0, "", 0);
   }
 
   private static List<String> findings(

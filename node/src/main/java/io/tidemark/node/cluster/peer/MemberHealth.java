@@ -44,7 +44,8 @@ public record MemberHealth(
   public static final int RESPONSES = 20;
 
   /** Stands in for a member that has reported nothing. */
-  public static final MemberHealth UNKNOWN = new MemberHealth(-1, true, "", "", 0, Map.of());
+  public static final MemberHealth UNKNOWN =
+      new MemberHealth(-1, true, "", "", 0, Map.of(), Map.of(), "", 0, "", 0);
 
   public MemberHealth {
     lateResponses = Map.copyOf(lateResponses);
@@ -82,28 +83,6 @@ public record MemberHealth(
         slowApplyMillis,
         Set.of(),
         false);
-  }
-
-  /** Creates a report with only the fields that every version sends. */
-  public MemberHealth(
-      long appliedIndex,
-      boolean working,
-      String stall,
-      String slowness,
-      long logWaitMillis,
-      Map<String, Integer> lateResponses) {
-    this(
-        appliedIndex,
-        working,
-        stall,
-        slowness,
-        logWaitMillis,
-        lateResponses,
-        Map.of(),
-        "",
-        0,
-        "",
-        0);
   }
 
   public MemberHealth withArchiveFault(String fault) {

@@ -19,9 +19,9 @@ import org.junit.jupiter.api.Test;
 /** The moves that the archive, a drain or a request causes. */
 final class ArchiveAndDrainTest {
 
-  private static final MemberHealth HEALTHY = new MemberHealth(0, true, "", "", 0, Map.of());
-  private static final MemberHealth SLOW = new MemberHealth(0, true, "", "slow", 900, Map.of());
-  private static final MemberHealth HUNG = new MemberHealth(0, false, "", "", 0, Map.of());
+  private static final MemberHealth HEALTHY = HealthReports.of(0, true, "", "", 0, Map.of());
+  private static final MemberHealth SLOW = HealthReports.of(0, true, "", "slow", 900, Map.of());
+  private static final MemberHealth HUNG = HealthReports.of(0, false, "", "", 0, Map.of());
 
   private final FakeRaft raft = new FakeRaft();
   private final PeerHealth peers = new PeerHealth();

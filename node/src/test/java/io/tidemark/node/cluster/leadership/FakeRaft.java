@@ -163,7 +163,7 @@ final class FakeRaft
 
   @Override
   public MemberHealth health() {
-    return new MemberHealth(applied, true, "", "", 0, Map.of())
+    return HealthReports.of(applied, true, "", "", 0, Map.of())
         .withArchiveFault(archiveFailing ? "access denied" : "");
   }
 

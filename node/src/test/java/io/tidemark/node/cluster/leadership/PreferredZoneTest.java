@@ -6,7 +6,6 @@ import static io.tidemark.node.cluster.leadership.ZoneSensor.TRANSFERRED_MILLIS;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.tidemark.core.value.NodeName;
-import io.tidemark.node.cluster.peer.MemberHealth;
 import io.tidemark.node.cluster.peer.MemberStatus;
 import io.tidemark.node.config.Zones;
 import java.util.Arrays;
@@ -50,9 +49,9 @@ final class PreferredZoneTest {
 
   @Test
   void aSlowVoterIsChosenOnlyOnceItHasBeenFastForAWhile() {
-    peers.responded(N3.name(), new MemberHealth(COMMIT_INDEX, true, "", "slow", 800, Map.of()), 1);
+    peers.responded(N3.name(), HealthReports.of(COMMIT_INDEX, true, "", "slow", 800, Map.of()), 1);
     assertEquals(NEVER, waitMillis(N2, N3));
-    peers.responded(N3.name(), new MemberHealth(COMMIT_INDEX, true, "", "", 0, Map.of()), 1);
+    peers.responded(N3.name(), HealthReports.of(COMMIT_INDEX, true, "", "", 0, Map.of()), 1);
     assertEquals(STEADY_MILLIS, waitMillis(N2, N3));
   }
 

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 
 final class ProgressWatchTest {
 
-  private static final MemberHealth AHEAD = new MemberHealth(1_000, true, "", "", 0, Map.of());
+  private static final MemberHealth AHEAD = HealthReports.of(1_000, true, "", "", 0, Map.of());
 
   private final FakeRaft raft = new FakeRaft();
   private final PeerHealth peers = new PeerHealth();
@@ -118,7 +118,7 @@ final class ProgressWatchTest {
 
   @Test
   void nobodyIsLeftBehindIfAllAreStalled() {
-    peers.responded(FakeRaft.N2, new MemberHealth(1, false, "", "", 0, Map.of()), 1);
+    peers.responded(FakeRaft.N2, HealthReports.of(1, false, "", "", 0, Map.of()), 1);
     raft.append();
     pass(10_000);
     assertStall("unable to write");
@@ -144,7 +144,7 @@ final class ProgressWatchTest {
     raft.flushed = ++raft.last;
     pass(10_000);
     assertStall("no entry has been committed for 10 s; check the leader's network");
-    peers.responded(FakeRaft.N2, new MemberHealth(0, false, "", "", 10_000, Map.of()), 1);
+    peers.responded(FakeRaft.N2, HealthReports.of(0, false, "", "", 10_000, Map.of()), 1);
     pass(100);
     assertStall("check the other voters' disks");
   }

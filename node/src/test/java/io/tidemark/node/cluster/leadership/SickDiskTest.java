@@ -68,16 +68,16 @@ final class SickDiskTest {
 
   @Test
   void aLeaderStaysWhenItsFollowersDisksAreAsSlow() {
-    followersReport(new MemberHealth(0, true, "", "", 700, Map.of()));
+    followersReport(HealthReports.of(0, true, "", "", 700, Map.of()));
     writeFor(60_000, 800);
-    followersReport(new MemberHealth(0, true, "", "slow", 3_000, Map.of()));
+    followersReport(HealthReports.of(0, true, "", "slow", 3_000, Map.of()));
     writeFor(60_000, 3_000);
     assertActions();
   }
 
   @Test
   void aHungLeaderGivesWayEvenToSlowFollowers() {
-    followersReport(new MemberHealth(0, true, "", "slow", 300, Map.of()));
+    followersReport(HealthReports.of(0, true, "", "slow", 300, Map.of()));
     raft.append();
     pass(2_400);
     assertActions("transfer n2");
@@ -114,10 +114,10 @@ final class SickDiskTest {
   void aLeaderThatCannotApplyGivesWayOnlyIfItsFollowersCan() {
     raft.append();
     raft.commit();
-    followersReport(new MemberHealth(0, true, "", "", 0, Map.of()));
+    followersReport(HealthReports.of(0, true, "", "", 0, Map.of()));
     pass(60_000);
     assertActions();
-    followersReport(new MemberHealth(1, true, "", "", 0, Map.of()));
+    followersReport(HealthReports.of(1, true, "", "", 0, Map.of()));
     pass(4_100);
     assertActions("transfer n2");
   }
@@ -180,7 +180,7 @@ final class SickDiskTest {
     raft.followers.put(new NodeName("n4"), raft.last);
     raft.followers.put(new NodeName("n5"), raft.last);
     followersReport(farAhead(4_000));
-    reports("n2", new MemberHealth(0, true, "", "", 0, Map.of()));
+    reports("n2", HealthReports.of(0, true, "", "", 0, Map.of()));
     applyTwicePerSecond(8_500);
     assertActions("transfer n3");
   }
@@ -188,7 +188,7 @@ final class SickDiskTest {
   @Test
   void aLeaderThatIsBehindStaysIfItsMajorityIncludesAStalledFollower() {
     reports("n2", farAhead(0));
-    reports("n3", new MemberHealth(1_000, false, "stalled", "", 0, Map.of()));
+    reports("n3", HealthReports.of(1_000, false, "stalled", "", 0, Map.of()));
     applyTwicePerSecond(60_000);
     assertActions();
   }
@@ -219,7 +219,7 @@ final class SickDiskTest {
     raft.voters = 5;
     raft.followers.put(new NodeName("n4"), raft.last);
     raft.followers.put(new NodeName("n5"), raft.last);
-    reports("n3", new MemberHealth(1_000, false, "stalled", "", 0, Map.of()));
+    reports("n3", HealthReports.of(1_000, false, "stalled", "", 0, Map.of()));
     reports("n4", farAhead(0));
     reports("n5", farAhead(0));
     pass(4_100);
