@@ -26,7 +26,7 @@ const { patchOf, valuesOfRule }: typeof RuleFields = await load('pages/rule-fiel
 /** A node's IDs, and its requests that took up to 1 ms, up to 10 ms, and any time. */
 type Counters = [ids: number, fast: number, slow: number, all: number];
 
-function reading(seconds: number, nodes: Record<string, Counters>, errors: number | null = 0): Traffic {
+function reading(seconds: number, nodes: Record<string, Counters>, errors = 0): Traffic {
   const time = new Date(seconds * 1000).toISOString();
   return {
     time,
@@ -72,11 +72,10 @@ test('requests in the overflow bucket count as the highest bound', () => {
   expect(stalled).toMatchObject({ medianMillis: 10, p99Millis: 10 });
 });
 
-test('the error rate is the share of requests that failed, if the nodes count them', () => {
-  const rate = (before: number | null, after: number | null) =>
+test('the error rate is the share of requests that failed', () => {
+  const rate = (before: number, after: number) =>
     sampleBetween(reading(10, { n1: [0, 0, 0, 0] }, before), reading(12, { n1: [3, 3, 3, 3] }, after)).errorPercent;
   expect(rate(5, 6)).toBe(25);
-  expect(rate(null, null)).toBeNull();
 });
 
 const STORED = {

@@ -30,11 +30,8 @@ export function sampleBetween(before, after) {
     const elapsedSeconds = (Date.parse(node.time) - Date.parse(earlier.time)) / 1000;
     if (elapsedSeconds <= 0) continue;
     idsPerSecond = (idsPerSecond ?? 0) + (node.ids - earlier.ids) / elapsedSeconds;
-    // A node of an older release doesn't count errors.
-    if (node.errors != null && earlier.errors != null) {
-      succeeded += node.requests - earlier.requests;
-      failed += Math.max(0, node.errors - earlier.errors);
-    }
+    succeeded += node.requests - earlier.requests;
+    failed += Math.max(0, node.errors - earlier.errors);
     node.latency_buckets.forEach((bucket, index) => {
       const bound = bucket.le_micros ?? Infinity;
       const added = bucket.count - (earlier.latency_buckets[index]?.count ?? 0);

@@ -19,12 +19,14 @@ final class DocumentsCommandsTest {
   private static final String FIRST =
       """
       {"documents":[{"id":"000001","ref":"Größe","period":"2026-01","date":"2026-01-05",
-      "state":"issued","issued_at":"2026-01-05T10:00:00Z"}],"next_page_token":"7"}\
+      "state":"issued","issued_at":"2026-01-05T10:00:00Z","corrected_by":[],"corrections":[]}],
+      "next_page_token":"7"}\
       """;
   private static final String LAST =
       """
       {"documents":[{"id":"000002","ref":"=1+1","period":"2026-01","date":"2026-01-06",
-      "state":"cancelled","issued_at":"2026-01-06T10:00:00Z","by":"shop"}]}\
+      "state":"cancelled","issued_at":"2026-01-06T10:00:00Z","by":"shop",
+      "corrected_by":[],"corrections":[]}]}\
       """;
   private static final String UNAVAILABLE = "{\"code\":\"no_quorum\",\"detail\":\"no leader\"}";
 

@@ -21,7 +21,7 @@ final class FileCommandsTest {
   private static final String RESULT =
       """
       {"imported":1,"documents":[{"id":"7","line":"","value":"7"}],
-      "lines":[{"line":"","step":"1","from":"1","to":"8","next_id":"8"}]}
+      "lines":[{"line":"","step":"1","from":"1","to":"8","next_id":"8"}],"warnings":[]}
       """;
 
   @AutoClose

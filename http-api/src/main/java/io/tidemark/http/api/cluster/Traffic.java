@@ -23,8 +23,7 @@ public record Traffic(Instant time, List<NodeCounters> nodes) {
    * @param time when it read its counters, by its own clock; an issuer's are up to a second old
    * @param ids how many IDs it has issued
    * @param requests how many requests got them
-   * @param errors how many other requests for IDs failed with a 5xx status; null if the node runs a
-   *     release that doesn't count them
+   * @param errors how many other requests for IDs failed with a 5xx status
    * @param latencyBuckets the requests by how long they waited for the cluster, in ascending order
    */
   public record NodeCounters(
@@ -34,7 +33,7 @@ public record Traffic(Instant time, List<NodeCounters> nodes) {
       Instant time,
       long ids,
       long requests,
-      @Nullable Long errors,
+      long errors,
       List<LatencyBucket> latencyBuckets) {
 
     private static NodeCounters of(NodeTraffic node) {

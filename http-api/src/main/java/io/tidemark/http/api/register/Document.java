@@ -5,7 +5,6 @@ import io.tidemark.http.json.LongAsString;
 import io.tidemark.node.register.document.DocumentService;
 import java.time.Instant;
 import java.util.List;
-import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -45,12 +44,6 @@ public record Document(
     @Nullable String correctsNamespace,
     List<String> correctedBy,
     List<CorrectingDocument> corrections) {
-
-  /** The responses of earlier releases lack the lists. */
-  public Document {
-    correctedBy = Objects.requireNonNullElse(correctedBy, List.of());
-    corrections = Objects.requireNonNullElse(corrections, List.of());
-  }
 
   /** Converts the node's result. */
   public static Document of(DocumentService.Document found) {

@@ -5,7 +5,6 @@ import static io.tidemark.http.json.ApiJson.emptyToNull;
 import io.tidemark.http.json.LongAsString;
 import io.tidemark.node.register.imports.ImportService;
 import java.util.List;
-import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,12 +28,6 @@ public record ImportResult(
     List<ImportedId> documents,
     List<ImportedLine> lines,
     List<String> warnings) {
-
-  /** The responses of earlier releases lack these lists. */
-  public ImportResult {
-    lines = Objects.requireNonNullElse(lines, List.of());
-    warnings = Objects.requireNonNullElse(warnings, List.of());
-  }
 
   /**
    * The number that an imported ID stands for.

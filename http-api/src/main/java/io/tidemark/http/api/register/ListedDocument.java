@@ -7,7 +7,6 @@ import io.tidemark.http.json.ApiNames;
 import io.tidemark.node.register.document.DocumentService;
 import java.time.Instant;
 import java.util.List;
-import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -49,12 +48,6 @@ public record ListedDocument(
     @Nullable String correctsNamespace,
     List<String> correctedBy,
     List<CorrectingDocument> corrections) {
-
-  /** The responses of earlier releases lack the lists. */
-  public ListedDocument {
-    correctedBy = Objects.requireNonNullElse(correctedBy, List.of());
-    corrections = Objects.requireNonNullElse(corrections, List.of());
-  }
 
   /** Converts the node's result. */
   public static ListedDocument of(DocumentService.Document document) {

@@ -8,15 +8,15 @@ import org.jspecify.annotations.Nullable;
  *
  * @param clockMillis its wall-clock time when it read the counters
  * @param requests the requests that got IDs
- * @param errors the requests that failed for a reason on the server; null from an earlier release
+ * @param errors the requests that failed for a reason on the server
  * @param waits the requests by how long they waited for the cluster, in ascending order
- * @param failures null if no request has failed recently, and from an earlier release
+ * @param failures null if no request has failed recently
  */
 public record TrafficCounts(
     long clockMillis,
     long ids,
     long requests,
-    @Nullable Long errors,
+    long errors,
     List<Bucket> waits,
     @Nullable Failures failures) {
 
