@@ -1,7 +1,6 @@
 package io.tidemark.crypto;
 
 import io.tidemark.core.encryption.WrappedKey;
-import java.security.GeneralSecurityException;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.Objects;
@@ -75,22 +74,13 @@ public final class DataKey {
 
   /** Returns the truncated HMAC-SHA-256 of a table's tag and the start of a row's key. */
   public byte[] keyedHash(int tag, byte[] rowKey, int length) {
-    Mac mac = Objects.requireNonNullElseGet(idleMacs.poll(), this::newMac);
+    Mac mac =
+        Objects.requireNonNullElseGet(idleMacs.poll(), () -> Hmac.withKey(hashKey.getEncoded()));
     mac.update((byte) tag);
     mac.update(rowKey, 0, length);
     byte[] hash = Arrays.copyOf(mac.doFinal(), HASH_BYTES);
     idleMacs.add(mac);
     return hash;
-  }
-
-  private Mac newMac() {
-    try {
-      Mac mac = Mac.getInstance(hashKey.getAlgorithm());
-      mac.init(hashKey);
-      return mac;
-    } catch (GeneralSecurityException e) {
-      throw new IllegalStateException("every Java has HMAC-SHA-256", e);
-    }
   }
 
   /** Omits the key. */

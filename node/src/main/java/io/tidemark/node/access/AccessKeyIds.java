@@ -2,11 +2,9 @@ package io.tidemark.node.access;
 
 import io.tidemark.access.AccessKeyId;
 import io.tidemark.core.value.ClusterSecret;
+import io.tidemark.crypto.Hmac;
 import java.nio.charset.StandardCharsets;
-import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
-import javax.crypto.Mac;
-import javax.crypto.spec.SecretKeySpec;
 
 /**
  * Builds and verifies key ids. An id ends with an HMAC that only this cluster can compute, so a
@@ -21,11 +19,10 @@ public final class AccessKeyIds {
   /** The number of random characters in an id. */
   static final int RANDOM_LENGTH = AccessKeyId.LENGTH - CODE_LENGTH;
 
-  private static final String ALGORITHM = "HmacSHA256";
   private static final String API_KEYS = "tidemark api key id ";
   private static final String SIGNING_KEYS = "tidemark signing key id ";
 
-  private final SecretKeySpec secret;
+  private final byte[] secret;
   private final String purpose;
 
   /** Creates the scheme for API key ids. */
@@ -34,7 +31,7 @@ public final class AccessKeyIds {
   }
 
   private AccessKeyIds(ClusterSecret secret, String purpose) {
-    this.secret = new SecretKeySpec(secret.bytes(), ALGORITHM);
+    this.secret = secret.bytes();
     this.purpose = purpose;
   }
 
@@ -55,14 +52,7 @@ public final class AccessKeyIds {
   }
 
   private String code(String randomPart) {
-    byte[] digest;
-    try {
-      Mac mac = Mac.getInstance(ALGORITHM);
-      mac.init(secret);
-      digest = mac.doFinal(bytes(purpose + randomPart));
-    } catch (GeneralSecurityException e) {
-      throw new IllegalStateException("the JDK lacks " + ALGORITHM, e);
-    }
+    byte[] digest = Hmac.withKey(secret).doFinal(bytes(purpose + randomPart));
     StringBuilder code = new StringBuilder();
     for (int i = 0; i < CODE_LENGTH; i++) {
       code.append(SYMBOLS.charAt((digest[i] & 0xFF) % SYMBOLS.length()));

@@ -1,6 +1,7 @@
 package io.tidemark.node.cluster.tls;
 
 import io.tidemark.core.value.NodeName;
+import io.tidemark.core.value.Sha256;
 import io.tidemark.node.config.NodeUri;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -8,7 +9,6 @@ import java.math.BigInteger;
 import java.security.GeneralSecurityException;
 import java.security.KeyPair;
 import java.security.KeyPairGenerator;
-import java.security.MessageDigest;
 import java.security.PrivateKey;
 import java.security.PublicKey;
 import java.security.SecureRandom;
@@ -187,11 +187,7 @@ public record CertificateAuthority(X509Certificate certificate, PrivateKey key) 
   }
 
   private static byte[] keyIdentifier(PublicKey key) {
-    try {
-      return MessageDigest.getInstance("SHA-256").digest(key.getEncoded());
-    } catch (GeneralSecurityException e) {
-      throw new IllegalStateException("this JDK has no SHA-256", e);
-    }
+    return Sha256.begin().digest(key.getEncoded());
   }
 
   private static X509Certificate signed(
