@@ -175,19 +175,18 @@ final class RuleWarnings {
     Template template = templateOf(rule);
     List<NamespaceRecord> found = new ArrayList<>();
     int[] compared = new int[1];
-    view.table(NamespaceRecord.TABLE)
-        .scanGroup(
-            NamespaceKey.first(caller.tenant()),
-            key -> key.tenant().equals(caller.tenant()),
-            (key, other) -> {
-              if (!key.name().equals(name)
-                  && (other.pastUse().reserved() || !other.deleted())
-                  && caller.may(Permission.READ, key.name())
-                  && overlaps(rule, template, other)) {
-                found.add(other);
-              }
-              return ++compared[0] < COMPARED_MAX && found.size() < REPORTED_MAX;
-            });
+    NamespaceRecord.scanTenant(
+        view,
+        caller.tenant(),
+        (key, other) -> {
+          if (!key.name().equals(name)
+              && (other.pastUse().reserved() || !other.deleted())
+              && caller.may(Permission.READ, key.name())
+              && overlaps(rule, template, other)) {
+            found.add(other);
+          }
+          return ++compared[0] < COMPARED_MAX && found.size() < REPORTED_MAX;
+        });
     return found;
   }
 

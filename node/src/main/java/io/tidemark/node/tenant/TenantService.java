@@ -13,7 +13,6 @@ import io.tidemark.core.tenant.TenantCommand;
 import io.tidemark.core.tenant.TenantOutcome;
 import io.tidemark.core.value.FeatureLevel;
 import io.tidemark.core.value.LogPosition;
-import io.tidemark.core.value.NamespaceKey;
 import io.tidemark.core.value.TenantId;
 import io.tidemark.node.access.AccessControlService.Changed;
 import io.tidemark.node.access.AccessControlService.Propagation;
@@ -122,13 +121,11 @@ public final class TenantService {
     return state.read(
         view -> {
           List<NamespaceRecord> found = new ArrayList<>();
-          view.table(NamespaceRecord.TABLE)
-              .scanGroup(
-                  NamespaceKey.first(name),
-                  key -> key.tenant().equals(name),
-                  (_, namespace) ->
-                      !namespace.deleted()
-                          || (found.add(namespace) && found.size() < TOMBSTONES_MAX));
+          NamespaceRecord.scanTenant(
+              view,
+              name,
+              (_, namespace) ->
+                  !namespace.deleted() || (found.add(namespace) && found.size() < TOMBSTONES_MAX));
           return found;
         });
   }

@@ -9,6 +9,7 @@ import io.tidemark.core.value.NamespaceKey;
 import io.tidemark.core.value.NamespaceName;
 import io.tidemark.core.value.TenantId;
 import java.util.List;
+import java.util.function.BiPredicate;
 
 /**
  * The stored state of a namespace.
@@ -186,5 +187,12 @@ public record NamespaceRecord(
         lastChange,
         changedMillis,
         formerRetention);
+  }
+
+  /** Visits a tenant's namespaces, deleted ones included, until the visitor returns false. */
+  public static void scanTenant(
+      View view, TenantId tenant, BiPredicate<NamespaceKey, NamespaceRecord> visitor) {
+    view.table(TABLE)
+        .scanGroup(NamespaceKey.first(tenant), key -> key.tenant().equals(tenant), visitor);
   }
 }

@@ -437,13 +437,7 @@ public final class NamespaceRules {
 
   private static long countNamespaces(Transition transition, TenantId tenant, long enough) {
     long[] count = new long[1];
-    transition
-        .view()
-        .table(NamespaceRecord.TABLE)
-        .scanGroup(
-            NamespaceKey.first(tenant),
-            key -> key.tenant().equals(tenant),
-            (key, namespace) -> ++count[0] < enough);
+    NamespaceRecord.scanTenant(transition.view(), tenant, (key, namespace) -> ++count[0] < enough);
     return count[0];
   }
 }

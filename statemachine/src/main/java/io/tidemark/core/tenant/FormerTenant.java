@@ -18,7 +18,6 @@ import io.tidemark.core.state.View;
 import io.tidemark.core.transaction.TransactionKey;
 import io.tidemark.core.transaction.TransactionRecord;
 import io.tidemark.core.value.FeatureLevel;
-import io.tidemark.core.value.NamespaceKey;
 import io.tidemark.core.value.TenantId;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -176,18 +175,15 @@ public final class FormerTenant {
   /** Returns whether a deleted tenant left numbers that a new tenant of that name would inherit. */
   private static boolean hasPast(Transition transition, TenantId tenant) {
     boolean[] found = new boolean[1];
-    transition
-        .view()
-        .table(NamespaceRecord.TABLE)
-        .scanGroup(
-            NamespaceKey.first(tenant),
-            key -> key.tenant().equals(tenant),
-            (key, namespace) -> {
-              found[0] =
-                  namespace.pastUse().reserved()
-                      || transition.view().table(DocumentIndex.SERIALS).get(key) != null;
-              return !found[0];
-            });
+    NamespaceRecord.scanTenant(
+        transition.view(),
+        tenant,
+        (key, namespace) -> {
+          found[0] =
+              namespace.pastUse().reserved()
+                  || transition.view().table(DocumentIndex.SERIALS).get(key) != null;
+          return !found[0];
+        });
     return (found[0] || mayHaveCommitted(transition, tenant)) && !tenant.equals(TenantId.DEFAULT);
   }
 

@@ -22,7 +22,6 @@ import io.tidemark.core.event.EventText;
 import io.tidemark.core.namespace.NamespaceRecord;
 import io.tidemark.core.state.Transition;
 import io.tidemark.core.value.FeatureLevel;
-import io.tidemark.core.value.NamespaceKey;
 import io.tidemark.core.value.NamespaceName;
 import io.tidemark.core.value.TenantId;
 import org.jspecify.annotations.Nullable;
@@ -226,16 +225,13 @@ public final class TenantRules {
 
   private static @Nullable NamespaceName anyNamespace(Transition transition, TenantId tenant) {
     @Nullable NamespaceName[] found = new @Nullable NamespaceName[1];
-    transition
-        .view()
-        .table(NamespaceRecord.TABLE)
-        .scanGroup(
-            NamespaceKey.first(tenant),
-            key -> key.tenant().equals(tenant),
-            (key, namespace) -> {
-              found[0] = namespace.deleted() ? null : namespace.name();
-              return found[0] == null;
-            });
+    NamespaceRecord.scanTenant(
+        transition.view(),
+        tenant,
+        (key, namespace) -> {
+          found[0] = namespace.deleted() ? null : namespace.name();
+          return found[0] == null;
+        });
     return found[0];
   }
 

@@ -10,7 +10,6 @@ import io.tidemark.core.namespace.SequenceRule;
 import io.tidemark.core.register.Document;
 import io.tidemark.core.register.Register;
 import io.tidemark.core.state.View;
-import io.tidemark.core.value.NamespaceKey;
 import io.tidemark.core.value.NamespaceName;
 import io.tidemark.core.value.PeriodLabel;
 import io.tidemark.core.value.RequestHash;
@@ -113,18 +112,17 @@ final class NamespaceSearch {
     } else if (!caller.may(Permission.ISSUE, null)) {
       return;
     }
-    view.table(NamespaceRecord.TABLE)
-        .scanGroup(
-            NamespaceKey.first(caller.tenant()),
-            key -> key.tenant().equals(caller.tenant()),
-            (_, namespace) -> {
-              // A sequence that isn't frozen has issued nothing, which matters only if it is
-              // gapless.
-              if (namespace.isFrozen() || namespace.isGapless()) {
-                search(namespace);
-              }
-              return ranking.hasRoom() && namespaces.take();
-            });
+    NamespaceRecord.scanTenant(
+        view,
+        caller.tenant(),
+        (_, namespace) -> {
+          // A sequence that isn't frozen has issued nothing, which matters only if it is
+          // gapless.
+          if (namespace.isFrozen() || namespace.isGapless()) {
+            search(namespace);
+          }
+          return ranking.hasRoom() && namespaces.take();
+        });
   }
 
   private void search(NamespaceRecord namespace) {
