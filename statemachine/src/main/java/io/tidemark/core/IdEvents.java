@@ -205,7 +205,7 @@ final class IdEvents {
               actor.principal(),
               new LineKey(actor.tenant(), outcome.namespaceNumber(), PeriodLabel.NONE),
               new ReservedRecord(
-                  c.namespace(), ReservedRecord.NO_VALUE, ReservedRecord.NO_VALUE, 1));
+                  c.namespace(), ReservedRecord.NO_VALUE, ReservedRecord.NO_VALUE, 1, ""));
       case IdempotentCommand.CancelRef c ->
           EventChain.add(
               transition,

@@ -119,7 +119,7 @@ public final class TestCommands {
    */
   public static TransactionCommand.VoidTransaction voidTransaction(String id, String reason) {
     return new TransactionCommand.VoidTransaction(
-        id, reason, TransactionAttempts.NONE, IssueScope.UNSTATED);
+        id, reason, TransactionAttempts.NONE, IssueScope.UNSTATED, false);
   }
 
   /** For a caller that may issue in every namespace. */

@@ -190,7 +190,7 @@ final class AnyValue {
   }
 
   WorkerRecord workerRecord() {
-    return new WorkerRecord(incarnation(), node(), window(), number());
+    return new WorkerRecord(incarnation(), node(), window(), number(), null);
   }
 
   ClusterRecord clusterRecord() {

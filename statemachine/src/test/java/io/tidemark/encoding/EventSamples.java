@@ -21,7 +21,7 @@ final class EventSamples {
   static final ReservedKey RESERVED_KEY =
       new ReservedKey(
           30_000_000, new LineKey(Samples.TENANT, 9, new PeriodLabel("2026-12")), "key:3fa9");
-  static final ReservedRecord RESERVED = new ReservedRecord(Samples.ORDERS, 101, 1_299, 1_100);
+  static final ReservedRecord RESERVED = new ReservedRecord(Samples.ORDERS, 101, 1_299, 1_100, "");
   static final String PERSON_NAME = "person:0123456789abcdef01234567";
   static final PersonRecord PERSON = new PersonRecord("token:corp:müller@example.com", null);
 

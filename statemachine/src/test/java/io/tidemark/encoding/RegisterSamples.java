@@ -31,6 +31,7 @@ import io.tidemark.core.namespace.NamespaceRecord.PastUse;
 import io.tidemark.core.namespace.NamespaceRule;
 import io.tidemark.core.namespace.Numbering;
 import io.tidemark.core.namespace.Precondition;
+import io.tidemark.core.namespace.RefHold;
 import io.tidemark.core.namespace.ReservedCapacityRecord;
 import io.tidemark.core.namespace.RestoreHistory;
 import io.tidemark.core.namespace.ResumeRecord;
@@ -258,7 +259,11 @@ final class RegisterSamples {
         new Row<>(
             RestoreEncoding.RESTORES,
             OneRow.KEY,
-            new RestoreHistory(new EpochFloor(900, 1_700_000_000_000L, true), List.of(restore))),
+            new RestoreHistory(
+                new EpochFloor(900, 1_700_000_000_000L, true),
+                List.of(restore),
+                RefHold.NONE,
+                List.of())),
         new Row<>(RegisterEncoding.RESUMES, NAMESPACE, new ResumeRecord(List.of(3L, 5L))),
         new Row<>(
             RegisterEncoding.IN_ORDER,

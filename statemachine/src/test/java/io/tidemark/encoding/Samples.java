@@ -105,7 +105,7 @@ final class Samples {
   static final IncarnationRecord LEVELLED_INCARNATION_RECORD =
       new IncarnationRecord(new NodeName("n2"), 1_800_000_000_789L, "f3b1c9", WINDOW, 7, 2);
   static final WorkerRecord WORKER_RECORD =
-      new WorkerRecord(INCARNATION, new NodeName("n3"), WINDOW, Long.MAX_VALUE);
+      new WorkerRecord(INCARNATION, new NodeName("n3"), WINDOW, Long.MAX_VALUE, null);
 
   static final ClusterRecord CLUSTER =
       new ClusterRecord(

@@ -129,7 +129,7 @@ final class TransactionSamples {
   static List<Command> withAttempt() {
     return List.of(
         new TransactionCommand.Commit(KEY.id(), List.of(PLACE), ATTEMPT),
-        new TransactionCommand.VoidTransaction(KEY.id(), "timed out", ATTEMPT, SCOPE),
+        new TransactionCommand.VoidTransaction(KEY.id(), "timed out", ATTEMPT, SCOPE, false),
         new CompensationCommand.Register(KEY.id(), CompensationSamples.CALL, ATTEMPT, List.of()));
   }
 

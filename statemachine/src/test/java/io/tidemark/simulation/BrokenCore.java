@@ -157,7 +157,7 @@ final class BrokenCore {
                   .table(WorkerRecord.TABLE)
                   .put(
                       release.worker(),
-                      new WorkerRecord(worker.owner(), worker.node(), worker.window(), 0));
+                      new WorkerRecord(worker.owner(), worker.node(), worker.window(), 0, null));
             }
           }
         }
@@ -523,7 +523,11 @@ final class BrokenCore {
               .put(
                   key,
                   new WorkerRecord(
-                      stored.owner(), stored.node(), endingAt(stored.window(), expectedEnd), 0));
+                      stored.owner(),
+                      stored.node(),
+                      endingAt(stored.window(), expectedEnd),
+                      0,
+                      null));
         }
       }
     }
@@ -574,7 +578,8 @@ final class BrokenCore {
             .table(WorkerRecord.TABLE)
             .put(
                 key,
-                new WorkerRecord(worker.owner(), worker.node(), endingAt(worker.window(), now), 0));
+                new WorkerRecord(
+                    worker.owner(), worker.node(), endingAt(worker.window(), now), 0, null));
       }
     }
   }

@@ -116,7 +116,8 @@ final class DocumentWorkload {
               transaction,
               "of no use",
               attempt(transaction, count),
-              count == 1 ? IssueScope.UNSTATED : IssueScope.ALL);
+              count == 1 ? IssueScope.UNSTATED : IssueScope.ALL,
+              false);
       case 16, 20 -> TestCommands.cancelTransaction(transaction, "sent back");
       case 17 ->
           TestCommands.reserveRange(RECEIPTS, receipts.generation(), PeriodLabel.NONE, 1, count);

@@ -19,10 +19,6 @@ public record ReservedRecord(
   /** The first and last value of IDs that are not from a sequence. */
   public static final long NO_VALUE = -1;
 
-  public ReservedRecord(NamespaceName namespace, long first, long last, long count) {
-    this(namespace, first, last, count, "");
-  }
-
   /** Where these records are stored. */
   public static final TableId<ReservedKey, ReservedRecord> TABLE =
       new TableId<>("reserved", 42, FeatureLevel.EVENTS, 10_000_000);

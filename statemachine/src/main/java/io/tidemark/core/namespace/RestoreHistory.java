@@ -97,15 +97,12 @@ public record RestoreHistory(
     skips = List.copyOf(skips);
   }
 
-  /** Creates a history without a hold on refs. */
-  public RestoreHistory(EpochFloor base, List<Restore> restores) {
-    this(base, restores, RefHold.NONE, List.of());
-  }
-
   /** Returns the stored history, or else an empty one on the cluster's floor. */
   public static RestoreHistory of(View view) {
     RestoreHistory stored = view.table(TABLE).get(OneRow.KEY);
-    return stored != null ? stored : new RestoreHistory(view.cluster().floor(), List.of());
+    return stored != null
+        ? stored
+        : new RestoreHistory(view.cluster().floor(), List.of(), RefHold.NONE, List.of());
   }
 
   /** Returns whether the namespace must be resumed before it issues anything. */

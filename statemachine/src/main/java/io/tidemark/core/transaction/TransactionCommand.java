@@ -228,11 +228,6 @@ public sealed interface TransactionCommand extends Command {
       String id, String reason, long attempt, IssueScope scope, boolean unlessShared)
       implements TransactionCommand {
 
-    /** Voids a shared attempt too. */
-    public VoidTransaction(String id, String reason, long attempt, IssueScope scope) {
-      this(id, reason, attempt, scope, false);
-    }
-
     @Override
     public int featureLevel() {
       if (unlessShared) {

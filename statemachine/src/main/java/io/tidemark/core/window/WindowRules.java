@@ -194,7 +194,7 @@ public final class WindowRules {
     transition.put(
         WorkerRecord.TABLE,
         command.worker(),
-        new WorkerRecord(IncarnationNumber.NONE, worker.node(), used, 0));
+        new WorkerRecord(IncarnationNumber.NONE, worker.node(), used, 0, null));
     return new WindowOutcome.WorkerReleased();
   }
 

@@ -28,11 +28,6 @@ public record WorkerRecord(
   /** Where these records are stored. */
   public static final TableId<WorkerKey, WorkerRecord> TABLE = new TableId<>("workers", 5);
 
-  /** Creates the record of a number that was claimed from the whole class. */
-  public WorkerRecord(IncarnationNumber owner, NodeName node, TimeWindow window, long windowNonce) {
-    this(owner, node, window, windowNonce, null);
-  }
-
   boolean isHeldBy(IncarnationNumber incarnation, @Nullable WorkerRange range) {
     return owner.equals(incarnation) && Objects.equals(workers, range);
   }

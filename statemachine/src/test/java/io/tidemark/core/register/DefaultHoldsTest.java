@@ -92,7 +92,7 @@ final class DefaultHoldsTest {
         open(ORDERS, "late", false),
         open(ORDERS, "early", true),
         TestCommands.openTransaction("empty", List.of(), "", 50_000),
-        new TransactionCommand.VoidTransaction("unopened", "", 0, IssueScope.UNSTATED));
+        new TransactionCommand.VoidTransaction("unopened", "", 0, IssueScope.UNSTATED, false));
   }
 
   @Test

@@ -230,7 +230,7 @@ final class RandomRegisterTest {
       long attempt = attempts.get(id);
       if (random.nextInt(4) == 0) {
         cluster.transaction(
-            new TransactionCommand.VoidTransaction(id, "", attempt, IssueScope.UNSTATED));
+            new TransactionCommand.VoidTransaction(id, "", attempt, IssueScope.UNSTATED, false));
       } else if (cluster.propose(
               new TransactionCommand.Commit(
                   id, List.of(line.place()), attempt, IssueScope.UNSTATED))

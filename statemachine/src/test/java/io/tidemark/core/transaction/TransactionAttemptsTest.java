@@ -65,13 +65,13 @@ final class TransactionAttemptsTest {
   }
 
   private static Command voidIn(String... patterns) {
-    return new VoidTransaction("a", "", TransactionAttempts.NONE, scope(patterns));
+    return new VoidTransaction("a", "", TransactionAttempts.NONE, scope(patterns), false);
   }
 
   private static List<Command> commandsOf(long attempt) {
     return List.of(
         new Commit("a", List.of(PLACE), attempt),
-        new VoidTransaction("a", "", attempt, IssueScope.ALL),
+        new VoidTransaction("a", "", attempt, IssueScope.ALL, false),
         new CompensationCommand.Register(
             "a", new Compensation("https://a.example", ""), attempt, List.of()));
   }
@@ -141,7 +141,7 @@ final class TransactionAttemptsTest {
           List.of(
               new TransactionCommand.Reserve("a", List.of(), "", TTL, List.of(), other, other),
               new Commit("a", List.of(), TransactionAttempts.NONE, other),
-              new VoidTransaction("a", "", TransactionAttempts.NONE, other),
+              new VoidTransaction("a", "", TransactionAttempts.NONE, other, false),
               new TransactionCommand.Cancel("a", "", other),
               new CompensationCommand.Register(
                   "a", new Compensation("https://a.example", ""), 0, other.patterns()))) {
@@ -170,7 +170,8 @@ final class TransactionAttemptsTest {
 
   @Test
   void anEarlyVoidDoesNotShowItsReasonToAnUnrelatedKey() {
-    Command first = new VoidTransaction("a", "stolen card", TransactionAttempts.NONE, scope("pay"));
+    Command first =
+        new VoidTransaction("a", "stolen card", TransactionAttempts.NONE, scope("pay"), false);
     TransactionRecord voided = granted(first);
     assertTrue(voided.scope().isWithin(scope("p*").patterns()));
     assertFalse(voided.scope().isWithin(scope("tickets").patterns()));
@@ -184,7 +185,7 @@ final class TransactionAttemptsTest {
     cluster.passMillis(TTL);
     assertEquals(
         TransactionState.VOIDED,
-        granted(new VoidTransaction("a", "", attempt, IssueScope.ALL)).state());
+        granted(new VoidTransaction("a", "", attempt, IssueScope.ALL, false)).state());
   }
 
   @Test

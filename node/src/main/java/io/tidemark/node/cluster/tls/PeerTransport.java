@@ -74,11 +74,6 @@ public final class PeerTransport {
     this.secure = mode.acceptsTls() ? secure(settings, wall, mismatchCounter) : null;
   }
 
-  /** Returns a plaintext transport. */
-  public static PeerTransport plaintext() {
-    return new PeerTransport(PeerTls.OFF, InstantSource.system());
-  }
-
   private Secure secure(PeerTls settings, InstantSource wall, Runnable mismatchCounter) {
     TlsKeyMaterial keyMaterial = new TlsKeyMaterial(settings);
     ReloadingKeyManager key = new ReloadingKeyManager(keyMaterial);

@@ -48,12 +48,6 @@ final class BackupPipe extends InputStream {
 
   /**
    * @param stallMax how long a write waits for the reader before it fails
-   */
-  BackupPipe(Duration stallMax) {
-    this(stallMax, System::nanoTime);
-  }
-
-  /**
    * @param ticker times the release of held bytes
    */
   BackupPipe(Duration stallMax, Ticker ticker) {

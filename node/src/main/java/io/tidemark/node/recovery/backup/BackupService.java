@@ -112,7 +112,7 @@ public final class BackupService {
       backup = workspace.open();
       onDownload.downloading(context, plaintext && backup.masterKey() != null);
       BackupKey key = plaintext ? null : masterKeyOf(backup);
-      Backup download = startSending(backup, key, new BackupPipe(stallMax));
+      Backup download = startSending(backup, key, new BackupPipe(stallMax, System::nanoTime));
       handedOver = true;
       return download;
     } catch (IOException | UncheckedIOException e) {

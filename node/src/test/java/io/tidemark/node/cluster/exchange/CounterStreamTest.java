@@ -14,12 +14,14 @@ import io.tidemark.core.value.TimeWindow;
 import io.tidemark.node.cluster.member.TestPorts;
 import io.tidemark.node.cluster.tls.PeerTransport;
 import io.tidemark.node.config.HostPort;
+import io.tidemark.node.config.PeerTls;
 import io.tidemark.node.issue.TestingNode;
 import io.tidemark.node.log.TestingTicker;
 import io.tidemark.node.log.counter.CounterCall;
 import io.tidemark.node.log.counter.CounterRequest;
 import io.tidemark.node.log.counter.CounterValues;
 import java.io.IOException;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -45,7 +47,8 @@ class CounterStreamTest {
   private final Member sender = new Member();
   private final Member addressee = new Member();
   private final ExchangeClient client =
-      new ExchangeClient(PeerTransport.plaintext(), sender.identity(N2));
+      new ExchangeClient(
+          new PeerTransport(PeerTls.OFF, InstantSource.system()), sender.identity(N2));
   private final CounterStreams streams = new CounterStreams(client, ticker);
   private final BlockingQueue<Arrival> arrivals = new LinkedBlockingQueue<>();
   private ExchangeServer server;
@@ -60,7 +63,10 @@ class CounterStreamTest {
   void serve() throws IOException {
     server =
         ExchangeServer.start(
-            address, new Receiver(), PeerTransport.plaintext(), addressee.identity(N1));
+            address,
+            new Receiver(),
+            new PeerTransport(PeerTls.OFF, InstantSource.system()),
+            addressee.identity(N1));
   }
 
   @AfterEach

@@ -22,11 +22,13 @@ import io.tidemark.node.cluster.peer.SnapshotResult;
 import io.tidemark.node.cluster.peer.Vitals;
 import io.tidemark.node.cluster.tls.PeerTransport;
 import io.tidemark.node.config.HostPort;
+import io.tidemark.node.config.PeerTls;
 import java.io.ByteArrayInputStream;
 import java.io.FilterOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -52,7 +54,7 @@ class ExchangeTest {
   private static final NodeName N1 = new NodeName("n1");
 
   private final ExchangeClient client =
-      new ExchangeClient(PeerTransport.plaintext(), identity("n2"));
+      new ExchangeClient(new PeerTransport(PeerTls.OFF, InstantSource.system()), identity("n2"));
   private final HostPort address = new HostPort("127.0.0.1", TestPorts.next());
 
   @AfterEach
@@ -259,7 +261,8 @@ class ExchangeTest {
   }
 
   private ExchangeServer serve(PeerExchange exchange) throws IOException {
-    return ExchangeServer.start(address, exchange, PeerTransport.plaintext(), identity("n1"));
+    return ExchangeServer.start(
+        address, exchange, new PeerTransport(PeerTls.OFF, InstantSource.system()), identity("n1"));
   }
 
   private <Q, A> A call(PeerRpc<Q, A> call, Q request) throws Exception {

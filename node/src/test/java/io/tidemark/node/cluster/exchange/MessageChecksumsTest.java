@@ -10,11 +10,13 @@ import io.tidemark.network.PortForward;
 import io.tidemark.node.cluster.member.TestPorts;
 import io.tidemark.node.cluster.tls.PeerTransport;
 import io.tidemark.node.config.HostPort;
+import io.tidemark.node.config.PeerTls;
 import io.tidemark.node.log.Submission;
 import java.io.FilterOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.net.InetSocketAddress;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -60,7 +62,8 @@ class MessageChecksumsTest {
   private final AtomicReference<Direction> corruptNext = new AtomicReference<>();
   private final List<String> received = new CopyOnWriteArrayList<>();
   private final PeerIdentity sender = identity(new NodeName("n1"));
-  private final ExchangeClient client = new ExchangeClient(PeerTransport.plaintext(), sender);
+  private final ExchangeClient client =
+      new ExchangeClient(new PeerTransport(PeerTls.OFF, InstantSource.system()), sender);
   private final HostPort address = new HostPort("127.0.0.1", TestPorts.next());
   private Server server;
   private PortForward network;
@@ -69,7 +72,11 @@ class MessageChecksumsTest {
   @BeforeEach
   void start() throws IOException {
     var builder = NettyServerBuilder.forAddress(new InetSocketAddress(address.host(), 0));
-    ExchangeService.addTo(builder, new Leader(), PeerTransport.plaintext(), identity(N2));
+    ExchangeService.addTo(
+        builder,
+        new Leader(),
+        new PeerTransport(PeerTls.OFF, InstantSource.system()),
+        identity(N2));
     server = builder.addService(new Follower()).build().start();
     network =
         new PortForward(

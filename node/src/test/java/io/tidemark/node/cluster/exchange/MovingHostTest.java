@@ -9,12 +9,14 @@ import io.tidemark.core.value.NodeName;
 import io.tidemark.node.cluster.member.TestPorts;
 import io.tidemark.node.cluster.tls.PeerTransport;
 import io.tidemark.node.config.HostPort;
+import io.tidemark.node.config.PeerTls;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.net.URI;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -41,7 +43,8 @@ class MovingHostTest {
 
   private final FakeDns dns = new FakeDns();
   private final ExchangeClient client =
-      new ExchangeClient(PeerTransport.plaintext(), ExchangeTest.identity("n2"));
+      new ExchangeClient(
+          new PeerTransport(PeerTls.OFF, InstantSource.system()), ExchangeTest.identity("n2"));
 
   @BeforeEach
   void registerDns() {
@@ -113,7 +116,7 @@ class MovingHostTest {
     return ExchangeServer.start(
         new HostPort(LOOPBACK, TestPorts.next()),
         new ExchangeTest.EchoExchange(),
-        PeerTransport.plaintext(),
+        new PeerTransport(PeerTls.OFF, InstantSource.system()),
         ExchangeTest.identity("n1"));
   }
 

@@ -10,8 +10,10 @@ import io.tidemark.core.value.NodeName;
 import io.tidemark.node.cluster.member.TestPorts;
 import io.tidemark.node.cluster.tls.PeerTransport;
 import io.tidemark.node.config.HostPort;
+import io.tidemark.node.config.PeerTls;
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
@@ -56,8 +58,10 @@ class PeerIdentityTest {
 
   private final PeerIdentity sender =
       new PeerIdentity(new NodeName("n1"), senderMismatches::incrementAndGet);
-  private final ExchangeClient client = new ExchangeClient(PeerTransport.plaintext(), sender);
-  private final PeerTransport receiverTransport = PeerTransport.plaintext();
+  private final ExchangeClient client =
+      new ExchangeClient(new PeerTransport(PeerTls.OFF, InstantSource.system()), sender);
+  private final PeerTransport receiverTransport =
+      new PeerTransport(PeerTls.OFF, InstantSource.system());
   private final List<ManagedChannel> channels = new ArrayList<>();
   private final List<String> reconnected = new CopyOnWriteArrayList<>();
   private volatile long admittedAtIndex = 10;

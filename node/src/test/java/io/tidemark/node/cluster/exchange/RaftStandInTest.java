@@ -10,7 +10,9 @@ import io.tidemark.node.cluster.member.LocalNode;
 import io.tidemark.node.cluster.start.StartExchange;
 import io.tidemark.node.cluster.tls.PeerTransport;
 import io.tidemark.node.config.HostPort;
+import io.tidemark.node.config.PeerTls;
 import java.nio.file.Path;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -50,7 +52,9 @@ final class RaftStandInTest {
     StartExchange exchange = new StartExchange(node.config, node, MasterKeys.NONE);
     ManagedChannel channel =
         NettyChannelBuilder.forTarget(address.toString()).usePlaintext().build();
-    try (var _ = ExchangeServer.start(address, exchange, PeerTransport.plaintext(), identity)) {
+    try (var _ =
+        ExchangeServer.start(
+            address, exchange, new PeerTransport(PeerTls.OFF, InstantSource.system()), identity)) {
       assertEquals(Status.Code.UNIMPLEMENTED, vote(channel, "n1"));
       assertEquals(Status.Code.FAILED_PRECONDITION, vote(channel, "n3"));
       assertEquals(

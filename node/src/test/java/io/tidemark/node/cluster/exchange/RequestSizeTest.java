@@ -4,9 +4,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.tidemark.node.cluster.buffer.PeerBuffers;
 import io.tidemark.node.cluster.tls.PeerTransport;
+import io.tidemark.node.config.PeerTls;
 import io.tidemark.replica.ratis.RaftSettings;
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.time.InstantSource;
 import java.util.EnumSet;
 import org.apache.ratis.grpc.server.GrpcServices;
 import org.apache.ratis.thirdparty.io.grpc.CallOptions;
@@ -35,7 +37,7 @@ final class RequestSizeTest {
     Server server =
         ExchangeService.customizer(
                 new ExchangeTest.EchoExchange(),
-                PeerTransport.plaintext(),
+                new PeerTransport(PeerTls.OFF, InstantSource.system()),
                 ExchangeTest.identity("n1"))
             .customize(
                 NettyServerBuilder.forAddress(new InetSocketAddress("127.0.0.1", 0))
@@ -43,7 +45,7 @@ final class RequestSizeTest {
                 EnumSet.of(GrpcServices.Type.SERVER))
             .protocolNegotiator(
                 new PeerBuffers(
-                    PeerTransport.plaintext().serverNegotiator(),
+                    new PeerTransport(PeerTls.OFF, InstantSource.system()).serverNegotiator(),
                     ExchangeService.bufferBytes(DIRECT_BYTES_MAX)))
             .build()
             .start();

@@ -86,7 +86,7 @@ final class UnfinishedRequestsTest {
 
   @Test
   void silentConnectionsAreClosedButAnIdleIssuerIsNot() throws IOException {
-    int port = serve(PeerTransport.plaintext());
+    int port = serve(new PeerTransport(PeerTls.OFF, InstantSource.system()));
     ExchangeClient issuer = client(PeerTls.OFF, "i1");
     HostPort once = new Relay(port).address();
     IssuerWatch.Request watch = new IssuerWatch.Request(1, "x", 0, 0, List.of(), null);
@@ -118,7 +118,7 @@ final class UnfinishedRequestsTest {
             return allArrived.thenCompose(_ -> super.readIndex(request));
           }
         };
-    int port = serve(PeerTransport.plaintext(), waiting);
+    int port = serve(new PeerTransport(PeerTls.OFF, InstantSource.system()), waiting);
     ExchangeClient member = client(PeerTls.OFF, "n2");
     HostPort address = new HostPort(LOOPBACK.getHostAddress(), port);
     member.call(N1, address, PeerRpc.PROBE, new Probe.Request("n2"), DEADLINE_MILLIS).join();

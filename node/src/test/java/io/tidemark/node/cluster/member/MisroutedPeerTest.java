@@ -16,11 +16,13 @@ import io.tidemark.node.cluster.peer.MemberChange;
 import io.tidemark.node.cluster.peer.MemberStatus;
 import io.tidemark.node.cluster.tls.PeerTransport;
 import io.tidemark.node.config.HostPort;
+import io.tidemark.node.config.PeerTls;
 import io.tidemark.node.log.ReplicatedLog.ReadPoint;
 import io.tidemark.node.log.Submission;
 import io.tidemark.replica.RaftEvents;
 import java.lang.reflect.Proxy;
 import java.nio.file.Path;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -130,7 +132,10 @@ class MisroutedPeerTest {
     removed.setRaft(new StartedAtFormation());
     open.add(
         ExchangeServer.start(
-            lost.config.raft(), confirmingEverything(), PeerTransport.plaintext(), removed));
+            lost.config.raft(),
+            confirmingEverything(),
+            new PeerTransport(PeerTls.OFF, InstantSource.system()),
+            removed));
     await(() -> confirmedBy(first).equals(names("n1", "n2")) && mismatches.get() > 0);
   }
 

@@ -10,9 +10,11 @@ import io.tidemark.core.value.NodeName;
 import io.tidemark.node.cluster.start.AddressBook;
 import io.tidemark.node.cluster.tls.PeerTransport;
 import io.tidemark.node.config.HostPort;
+import io.tidemark.node.config.PeerTls;
 import io.tidemark.node.config.identity.DataDirectory;
 import io.tidemark.node.config.identity.Identity;
 import java.nio.file.Path;
+import java.time.InstantSource;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -37,7 +39,10 @@ class MissedChangeMoveTest {
       addressBook.begin(peers(7001, 7002, 7003), moved, 9);
       MembershipWatch watch =
           new MembershipWatch(
-              directory, addressBook, fault -> fail(fault.toString()), PeerTransport.plaintext());
+              directory,
+              addressBook,
+              fault -> fail(fault.toString()),
+              new PeerTransport(PeerTls.OFF, InstantSource.system()));
 
       // While this node was down, n3 moved and n4 was added.
       watch.onMembership(state(9, peers(7001, 7002, 7013, 7004)));

@@ -12,6 +12,7 @@ import io.tidemark.core.line.LineCommand;
 import io.tidemark.core.namespace.NamespacePattern;
 import io.tidemark.core.namespace.NamespaceRecord;
 import io.tidemark.core.namespace.Numbering;
+import io.tidemark.core.namespace.RefHold;
 import io.tidemark.core.namespace.RestoreHistory;
 import io.tidemark.core.namespace.SequenceMode;
 import io.tidemark.core.namespace.SequenceRule;
@@ -83,7 +84,10 @@ final class MarkServiceTest {
             tables ->
                 tables
                     .table(RestoreHistory.TABLE)
-                    .put(OneRow.KEY, new RestoreHistory(EpochFloor.NONE, List.of(restore))));
+                    .put(
+                        OneRow.KEY,
+                        new RestoreHistory(
+                            EpochFloor.NONE, List.of(restore), RefHold.NONE, List.of())));
   }
 
   @Test
