@@ -26,6 +26,7 @@ import io.tidemark.http.edge.RouteTemplates;
 import io.tidemark.http.edge.TrustedProxies;
 import io.tidemark.http.forward.Forwarder;
 import io.tidemark.http.generate.GenerateRoute;
+import io.tidemark.http.generate.GenerateService;
 import io.tidemark.http.generate.RequestMeters;
 import io.tidemark.http.problem.ServerLimits;
 import io.tidemark.http.resource.cluster.Diagnostics;
@@ -178,24 +179,25 @@ public final class HttpServer {
       Forwarding voters = content.node().forwarding();
       server.register(
           new GenerateRoute(
-              content.node(),
-              content.node()::isLeader,
-              context.getBean(RequestContexts.class),
-              context.getBean(RequestIds.class),
-              waiting,
-              crossOrigin,
-              new RequestMeters(content.registry()),
+              new GenerateService(
+                  content.node(),
+                  content.node()::isLeader,
+                  context.getBean(RequestContexts.class),
+                  context.getBean(RequestIds.class),
+                  waiting,
+                  crossOrigin,
+                  new RequestMeters(content.registry()),
+                  voters == null
+                      ? null
+                      : new Forwarder(
+                          content.node().self(),
+                          voters,
+                          crossOrigin,
+                          content.node().admission(),
+                          waiting,
+                          content.proxies())),
               content.wall(),
-              content.ticker(),
-              voters == null
-                  ? null
-                  : new Forwarder(
-                      content.node().self(),
-                      voters,
-                      crossOrigin,
-                      content.node().admission(),
-                      waiting,
-                      content.proxies())));
+              content.ticker()));
       server.register(new ProxyUpgradeGuard(content.proxies()));
       Http2Connections http2 = new Http2Connections();
       server.register(http2);

@@ -11,17 +11,11 @@ import io.tidemark.clock.Ticker;
 import io.tidemark.http.capacity.ClientConnection;
 import io.tidemark.http.capacity.HttpAccounting;
 import io.tidemark.http.capacity.PipelineDepthLimit;
-import io.tidemark.http.capacity.WaitingRequests;
-import io.tidemark.http.edge.CorsPolicy;
 import io.tidemark.http.edge.MalformedBodyHandler;
 import io.tidemark.http.edge.MalformedHeadHandler;
-import io.tidemark.http.edge.RequestContexts;
-import io.tidemark.http.edge.RequestIds;
 import io.tidemark.http.forward.ForwardHandler;
 import io.tidemark.http.forward.Forwarder;
-import io.tidemark.node.service.IdIssuing;
 import java.time.InstantSource;
-import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -51,29 +45,11 @@ public final class GenerateRoute implements NettyServerCustomizer {
   /**
    * Creates the instance for one server.
    *
-   * @param leads whether this node is the leader
-   * @param crossOrigin the CORS policy
    * @param wall the clock for the {@code Date} header
    * @param ticker the clock for durations in the access log
-   * @param forwarder null on a voter
    */
-  public GenerateRoute(
-      IdIssuing issuing,
-      BooleanSupplier leads,
-      RequestContexts contexts,
-      RequestIds requestIds,
-      WaitingRequests waiting,
-      CorsPolicy crossOrigin,
-      RequestMeters meters,
-      InstantSource wall,
-      Ticker ticker,
-      @Nullable Forwarder forwarder) {
-    this(
-        new GenerateService(
-            issuing, leads, contexts, requestIds, waiting, crossOrigin, meters, forwarder),
-        new DateHeader(wall),
-        ticker,
-        null);
+  public GenerateRoute(GenerateService service, InstantSource wall, Ticker ticker) {
+    this(service, new DateHeader(wall), ticker, null);
   }
 
   private GenerateRoute(

@@ -46,7 +46,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Gets IDs from the node and encodes the response bodies. Shared by all connections. */
-final class GenerateService {
+public final class GenerateService {
 
   private static final Logger LOG = LoggerFactory.getLogger(GenerateService.class);
 
@@ -81,7 +81,11 @@ final class GenerateService {
         }
       };
 
-  GenerateService(
+  /**
+   * @param leads whether this node is the leader
+   * @param forwarder null on a voter
+   */
+  public GenerateService(
       IdIssuing issuing,
       BooleanSupplier leads,
       RequestContexts contexts,

@@ -195,16 +195,18 @@ final class GenerateHandlerTest {
         .addLast(ChannelPipelineCustomizer.HANDLER_MICRONAUT_INBOUND, new Router());
     NettyServerCustomizer route =
         new GenerateRoute(
-                issuing,
-                () -> true,
-                new RequestContexts(new FakeAdmission()),
-                new RequestIds(RandomGenerator.of("L64X128MixRandom")),
-                new WaitingRequests(new LoadControl(NodeLimits.DEFAULT, System::nanoTime), 1, 1, 0),
-                CorsPolicy.NONE,
-                new RequestMeters(new SimpleMeterRegistry()),
+                new GenerateService(
+                    issuing,
+                    () -> true,
+                    new RequestContexts(new FakeAdmission()),
+                    new RequestIds(RandomGenerator.of("L64X128MixRandom")),
+                    new WaitingRequests(
+                        new LoadControl(NodeLimits.DEFAULT, System::nanoTime), 1, 1, 0),
+                    CorsPolicy.NONE,
+                    new RequestMeters(new SimpleMeterRegistry()),
+                    null),
                 InstantSource.system(),
-                () -> 0,
-                null)
+                () -> 0)
             .specializeForChannel(connection, NettyServerCustomizer.ChannelRole.CONNECTION);
     route.onInitialPipelineBuilt();
     route.onStreamPipelineBuilt();
