@@ -27,14 +27,15 @@ jobs:
     env:
       LANG: C.UTF-8
     steps:
-      - run: apt-get update -q && apt-get install -q -y --no-install-recommends ca-certificates git
+      - run: apt-get update -q && apt-get install -q -y --no-install-recommends ca-certificates curl git
       # The checkout belongs to the runner's user, and the container runs as root.
       - run: git config --system --add safe.directory "$GITHUB_WORKSPACE"
       - uses: actions/checkout@v7
       - uses: actions/setup-java@v6
         with: { distribution: temurin, java-version: 25 }
+      - uses: ./.github/actions/maven
       - uses: actions/setup-node@v7
-        with: { node-version: 20 }
+        with: { node-version: 26 }
       - uses: mamba-org/setup-micromamba@v3
         with: { init-shell: none }
       - if: matrix.stage != 'full'
@@ -63,4 +64,5 @@ jobs:
       - uses: actions/checkout@v7
       - uses: actions/setup-java@v6
         with: { distribution: temurin, java-version: 25, cache: maven }
+      - uses: ./.github/actions/maven
       - run: mvn -B -ntp verify

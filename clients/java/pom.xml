@@ -11,11 +11,7 @@
 
   <artifactId>tidemark-client</artifactId>
   <name>Tidemark client</name>
-  <description>The Java client. Requires only JDK 17</description>
-
-  <properties>
-    <maven.compiler.release>17</maven.compiler.release>
-  </properties>
+  <description>The Java client. Requires only JDK 25</description>
 
   <dependencies>
     <!-- Compile-time annotations; users of the client do not need them. -->

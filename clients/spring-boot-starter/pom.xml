@@ -14,7 +14,6 @@
   <description>Auto-configures the client and generates entity IDs, for Spring Boot 3 and 4</description>
 
   <properties>
-    <maven.compiler.release>17</maven.compiler.release>
     <!-- Compiled against the oldest line that applications may have. -->
     <boot.version>3.5.16</boot.version>
   </properties>

@@ -14,6 +14,10 @@
   <artifactId>shop</artifactId>
   <version>1</version>
 
+  <properties>
+    <java.version>25</java.version>
+  </properties>
+
   <repositories>
     <repository>
       <id>tidemark</id>

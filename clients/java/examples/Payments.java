@@ -21,7 +21,7 @@ final class Payments {
                 client.addCompensation(opened, refundUrl, "{\"order\":\"" + order + "\"}");
                 System.out.println("charged " + order); // Call your payment provider here.
               });
-      System.out.println(paid.ids("invoices").get(0));
+      System.out.println(paid.ids("invoices").getFirst());
     } catch (TidemarkException e) {
       System.err.println(e.isOutcomeUnknown() ? "Don't refund; run this again." : e.getMessage());
       System.exit(1);

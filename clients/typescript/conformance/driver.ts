@@ -5,7 +5,6 @@ import { createInterface } from "node:readline";
 import {
   Client,
   type Compensation,
-  type Document,
   type DocumentState,
   type IdSource,
   type Lease,
@@ -107,11 +106,8 @@ const operations: Record<string, (command: Command) => unknown> = {
   find_document: ({ namespace, ref }) => client.documents(namespace).find(ref),
   cancel_document: ({ namespace, ref, reason }) =>
     client.documents(namespace).cancel(ref, { reason }),
-  async list_documents({ namespace, page_size: pageSize, state }) {
-    const all: Document[] = [];
-    for await (const each of client.documents(namespace).list({ pageSize, state })) all.push(each);
-    return all;
-  },
+  list_documents: ({ namespace, page_size: pageSize, state }) =>
+    Array.fromAsync(client.documents(namespace).list({ pageSize, state })),
   async acquire_lease({ name, ttl_s: ttlSeconds }) {
     const lease = await client.acquireLease(name, { ttlSeconds });
     leases.set(name, lease);

@@ -183,7 +183,7 @@ function pauseAfter(round: Failure[], backoffMs: number): number {
 
 /** Drops the user and password, which are never sent and must not appear in messages. */
 function baseUrl(text: string): string {
-  const url = URL.canParse(text) ? new URL(text) : undefined;
+  const url = URL.parse(text);
   if (!url || !["http:", "https:"].includes(url.protocol) || url.search || url.hash) {
     const shown = text.replace(/^(\w+:\/\/)?.*@/s, "$1");
     throw new TypeError(`"${shown}" is not a node address such as http://10.0.0.1:8080`);

@@ -20,9 +20,8 @@ export async function obtainCredential(
 ): Promise<string | Failure> {
   const controller = new AbortController();
   const abort = () => controller.abort();
-  const abandoned = new Promise<Failure>((resolve) => {
-    controller.signal.addEventListener("abort", () => resolve(failure("timed out")));
-  });
+  const abandoned = Promise.withResolvers<Failure>();
+  controller.signal.addEventListener("abort", () => abandoned.resolve(failure("timed out")));
   const obtain = async () => {
     const value = await callback({ refresh, signal: controller.signal });
     if (typeof value !== "string") return failure("returned no string");
@@ -31,7 +30,7 @@ export async function obtainCredential(
   const timer = setTimeout(abort, Math.max(1, timeoutMs));
   signal?.addEventListener("abort", abort);
   try {
-    return await Promise.race([abandoned, obtain()]);
+    return await Promise.race([abandoned.promise, obtain()]);
   } catch (cause) {
     // The cause's message may hold a secret, and this one may be logged.
     return { ...failure("failed"), cause };

@@ -24,8 +24,10 @@ test("a list continues past an empty page", async (t) => {
     json({ documents: [], next_page_token: "a+b" }),
     json({ documents: [{ id: "1", state: "issued" }], next_page_token: null }),
   );
-  const ids: string[] = [];
-  for await (const { id } of client.documents("invoices").list({ pageSize: 5 })) ids.push(id);
+  const ids = await Array.fromAsync(
+    client.documents("invoices").list({ pageSize: 5 }),
+    ({ id }) => id,
+  );
   assert.deepEqual(ids, ["1"]);
   assert.equal(lines()[1], "GET /v1/namespaces/invoices/documents?limit=5&page_token=a%2Bb");
 });

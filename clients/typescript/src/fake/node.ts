@@ -12,7 +12,8 @@ export class FakeNode {
   readonly #leases = new Map<string, { holder: string; token: string; end: number }>();
   #lastToken = 0;
 
-  readonly fetch: typeof fetch = (url, { method = "GET", headers, body } = {}) => {
+  readonly fetch: typeof fetch = (input, { method = "GET", headers, body } = {}) => {
+    const url = input instanceof Request ? input.url : input;
     const fields = JSON.parse(typeof body === "string" ? body : "{}") as Body;
     try {
       return respond(200, this.#route(method, new URL(url), new Headers(headers), fields));

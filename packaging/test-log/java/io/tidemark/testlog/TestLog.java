@@ -20,8 +20,6 @@ import org.junit.platform.launcher.TestPlan;
 /**
  * Sends standard error, where the tests log, to the file that the property {@code
  * tidemark.test.log} names. After a failure, it prints what was logged during that test.
- *
- * <p>Every module compiles this class with its tests, so it must work on Java 17.
  */
 public final class TestLog implements TestExecutionListener {
   private static final int SHOWN_BYTES_MAX = 32 << 10;

@@ -84,7 +84,7 @@ public final class AsyncDocuments {
               before -> result.isDone() ? result : importBatch(rows, first, dryRun, before));
     }
     // A future of its own, so that cancelling it skips the remaining batches.
-    var unused =
+    var _ =
         total.handle(
             (sum, failure) ->
                 failure == null ? result.complete(sum) : result.completeExceptionally(failure));

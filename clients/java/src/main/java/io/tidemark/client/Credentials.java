@@ -61,11 +61,11 @@ sealed interface Credentials {
       CompletableFuture<String> value = new CompletableFuture<>();
       FutureTask<Boolean> task = new FutureTask<>(() -> supply(value));
       threads.execute(task);
-      var unused =
+      var _ =
           value
               .orTimeout(millisMax, TimeUnit.MILLISECONDS)
               .whenComplete(
-                  (key, failure) -> {
+                  (_, failure) -> {
                     if (failure != null) {
                       task.cancel(true);
                       threads.remove(task);

@@ -65,6 +65,6 @@ final class Demand {
   }
 
   private double bounded(double ids) {
-    return Math.min(heldMax, Math.max(heldMin, ids));
+    return Math.clamp(ids, heldMin, heldMax);
   }
 }

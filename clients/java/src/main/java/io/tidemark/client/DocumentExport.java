@@ -56,7 +56,7 @@ final class DocumentExport {
   }
 
   private void fetch(String token, long written) {
-    var unused =
+    var _ =
         pages
             .apply(token)
             .thenAccept(page -> write(page, token.isEmpty(), written))

@@ -31,7 +31,7 @@ final class FakeRegister {
   }
 
   private Namespace namespace(String name) {
-    return namespaces.computeIfAbsent(name, unused -> new Namespace());
+    return namespaces.computeIfAbsent(name, _ -> new Namespace());
   }
 
   private static String nameIn(JsonObject item) throws MalformedResponseException {

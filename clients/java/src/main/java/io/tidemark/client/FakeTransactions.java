@@ -102,7 +102,7 @@ final class FakeTransactions {
 
   Object openUnnamed(String key, JsonObject request) throws MalformedResponseException {
     String fresh = FakeRegister.uuid7();
-    return open(key.isEmpty() ? fresh : idsByKey.computeIfAbsent(key, unused -> fresh), request);
+    return open(key.isEmpty() ? fresh : idsByKey.computeIfAbsent(key, _ -> fresh), request);
   }
 
   Object open(String id, JsonObject request) throws MalformedResponseException {
@@ -202,8 +202,7 @@ final class FakeTransactions {
     Attempt attempt = findOwn(id, request);
     attempt.require(State.OPEN);
     Compensation added = new Compensation(request.text("url"), request.text("body"));
-    return Map.of(
-        "id", attempt.compensations.computeIfAbsent(added, unused -> FakeRegister.uuid7()));
+    return Map.of("id", attempt.compensations.computeIfAbsent(added, _ -> FakeRegister.uuid7()));
   }
 
   List<Compensation> compensations(String id) {

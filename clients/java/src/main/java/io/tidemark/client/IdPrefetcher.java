@@ -199,7 +199,7 @@ final class IdPrefetcher {
 
   private void fetch(int count) {
     Clocks.Moment requestedAt = clocks.now();
-    var unused =
+    var _ =
         // A source that throws must release its place among the fetches too.
         CompletableFuture.completedFuture(count)
             .thenCompose(source::fetch)

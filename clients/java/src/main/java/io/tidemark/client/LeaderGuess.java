@@ -34,8 +34,7 @@ final class LeaderGuess {
       return;
     }
     long now = System.nanoTime();
-    long skip =
-        Math.min(Math.max(SKIP_FACTOR * (now - startNanos), SKIP_NANOS_MIN), SKIP_NANOS_MAX);
+    long skip = Math.clamp(SKIP_FACTOR * (now - startNanos), SKIP_NANOS_MIN, SKIP_NANOS_MAX);
     skipUntilNanos.merge(node, now + skip, (one, other) -> one - other > 0 ? one : other);
     if (guess == null || guess.equals(node)) {
       guess = leads.equals("false") ? after(node, now) : null;

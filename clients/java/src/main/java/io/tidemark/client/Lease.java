@@ -126,6 +126,6 @@ public final class Lease implements AutoCloseable {
     ClientRequest release =
         new ClientRequest("DELETE", request.path() + "?token=" + token(), "", "");
     // A renewal that arrived after the release would acquire the lease again.
-    var unused = Waiting.await(last.thenCompose(held -> client.send(release, json -> json)));
+    var _ = Waiting.await(last.thenCompose(held -> client.send(release, json -> json)));
   }
 }

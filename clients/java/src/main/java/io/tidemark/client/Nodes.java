@@ -65,7 +65,7 @@ final class Nodes {
   }
 
   private void probe(Node node, long nextPauseMillis) {
-    var unused =
+    var _ =
         transport
             .probe(node, READINESS, PROBE_MILLIS_MAX)
             .handle(

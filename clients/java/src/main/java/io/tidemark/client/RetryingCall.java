@@ -93,7 +93,7 @@ final class RetryingCall<T> {
   static <T> CompletableFuture<T> send(
       Transport transport, Nodes nodes, ClientRequest call, long millisMax, Reader<T> reader) {
     RetryingCall<T> retrying = new RetryingCall<>(transport, nodes, call, millisMax, reader);
-    var unused = retrying.result.whenComplete((value, failure) -> retrying.end());
+    var _ = retrying.result.whenComplete((_, _) -> retrying.end());
     retrying.authenticate(null);
     return retrying.result;
   }
@@ -121,7 +121,7 @@ final class RetryingCall<T> {
       attempt(); // Throws to the caller if the request is invalid.
       return;
     }
-    var unused =
+    var _ =
         fetched.whenComplete(
             (value, failure) -> guarded(() -> authenticated(value, failure, rejection)));
   }
@@ -169,11 +169,11 @@ final class RetryingCall<T> {
     if (mayContinue) {
       failOverAfter(slowMillis, attempt);
     }
-    var unused = sent.whenComplete((response, failure) -> completed(attempt, response, failure));
+    var _ = sent.whenComplete((response, failure) -> completed(attempt, response, failure));
   }
 
   private void failOverAfter(long millis, Attempt attempt) {
-    var unused =
+    var _ =
         attempt
             .response()
             .handle((response, failure) -> false)

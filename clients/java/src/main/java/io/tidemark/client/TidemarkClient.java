@@ -180,7 +180,7 @@ public final class TidemarkClient implements AutoCloseable {
    * number, from any client and after any failure.
    */
   public String generateFor(String namespace, String ref) {
-    return generate(IdRequest.of(namespace).ref(ref)).get(0);
+    return generate(IdRequest.of(namespace).ref(ref)).getFirst();
   }
 
   /** Looks up the number bound to a document's ref; empty if there is none. */

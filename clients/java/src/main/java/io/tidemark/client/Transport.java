@@ -6,7 +6,6 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
@@ -29,12 +28,7 @@ final class Transport {
   }
 
   static ThreadFactory daemons(String prefix) {
-    AtomicInteger threads = new AtomicInteger();
-    return task -> {
-      Thread thread = new Thread(task, prefix + threads.incrementAndGet());
-      thread.setDaemon(true);
-      return thread;
-    };
+    return Thread.ofPlatform().name(prefix, 1).daemon().factory();
   }
 
   Credentials credentials() {

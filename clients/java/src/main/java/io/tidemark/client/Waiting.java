@@ -19,7 +19,7 @@ final class Waiting {
   /** Returns {@code derived}, and cancels its source if it ends first. */
   static <T> CompletableFuture<T> cancelling(
       CompletableFuture<?> source, CompletableFuture<T> derived) {
-    var unused = derived.whenComplete((value, failure) -> source.cancel(true));
+    var _ = derived.whenComplete((_, _) -> source.cancel(true));
     return derived;
   }
 
@@ -37,7 +37,7 @@ final class Waiting {
   static <T> T await(CompletableFuture<T> future) {
     try {
       return future.get();
-    } catch (InterruptedException e) {
+    } catch (InterruptedException _) {
       future.cancel(true);
       Thread.currentThread().interrupt();
       throw interrupted();

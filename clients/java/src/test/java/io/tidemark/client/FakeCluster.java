@@ -22,7 +22,9 @@ final class FakeCluster {
     long end = numbers.addAndGet(many);
     List<String> ids = LongStream.range(end - many, end).mapToObj(Long::toString).toList();
     String fields =
-        count instanceof Long ? "\"ids\":" + Json.write(ids) : "\"id\":" + Json.write(ids.get(0));
+        count instanceof Long
+            ? "\"ids\":" + Json.write(ids)
+            : "\"id\":" + Json.write(ids.getFirst());
     // Later versions may add fields.
     return "{%s,\"news\":{\"more\":[null,1.5e3,{}]}}".formatted(fields);
   }
@@ -47,10 +49,10 @@ final class FakeCluster {
           200,
           idempotencyKey.isEmpty()
               ? ids(body.get("count"))
-              : responses.computeIfAbsent(idempotencyKey, unused -> ids(body.get("count"))));
+              : responses.computeIfAbsent(idempotencyKey, _ -> ids(body.get("count"))));
     }
     if (path.equals("/v1/transactions") && !key.isEmpty()) {
-      return new Response(201, responses.computeIfAbsent(key, unused -> transaction("open")));
+      return new Response(201, responses.computeIfAbsent(key, _ -> transaction("open")));
     }
     if (path.startsWith("/v1/leases/")) {
       return new Response(200, "{\"token\":\"5\",\"ttl_remaining_millis\":600000}");

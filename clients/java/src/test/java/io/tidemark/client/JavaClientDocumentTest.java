@@ -40,7 +40,7 @@ final class JavaClientDocumentTest {
       %s
     }
     """
-        .formatted(blocks.get(0), snippets.get(false), snippets.get(true));
+        .formatted(blocks.getFirst(), snippets.get(false), snippets.get(true));
   }
 
   @Test

@@ -52,14 +52,15 @@ public final class TidemarkIdGenerator
       throw new HibernateException(
           "%s can't hold an ID: it must be a String, Long, Integer or UUID".formatted(member));
     }
-    if (source instanceof TidemarkClient client) {
-      ids = client.ids(annotation.value())::next;
-    } else if (source instanceof InMemoryIds inMemory) {
-      ids = () -> inMemory.next(type);
-    } else {
-      throw new HibernateException(
-          "%s needs a TidemarkClient as the setting %s".formatted(member, TidemarkId.CLIENT));
-    }
+    ids =
+        switch (source) {
+          case TidemarkClient client -> client.ids(annotation.value())::next;
+          case InMemoryIds inMemory -> () -> inMemory.next(type);
+          case null, default ->
+              throw new HibernateException(
+                  "%s needs a TidemarkClient as the setting %s"
+                      .formatted(member, TidemarkId.CLIENT));
+        };
   }
 
   @Override

@@ -12,7 +12,6 @@ import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.file.Path;
 import net.bytebuddy.ByteBuddy;
-import net.bytebuddy.ClassFileVersion;
 import net.bytebuddy.description.annotation.AnnotationDescription;
 import net.bytebuddy.dynamic.DynamicType;
 import org.junit.jupiter.api.Test;
@@ -57,7 +56,7 @@ public final class DataJpaSliceTest {
         Class.forName(ClassUtils.isPresent(BOOT_3, null) ? BOOT_3 : BOOT_4)
             .asSubclass(Annotation.class);
     DynamicType generated =
-        new ByteBuddy(ClassFileVersion.JAVA_V17)
+        new ByteBuddy()
             .subclass(Slice.class)
             .annotateType(
                 AnnotationDescription.Builder.ofType(dataJpaTest)
