@@ -73,7 +73,10 @@ public final class HttpServer {
   private final WaitingRequests waiting;
 
   private HttpServer(
-      ApplicationContext context, NettyEmbeddedServer server, Http2Connections http2, WaitingRequests waiting) {
+      ApplicationContext context,
+      NettyEmbeddedServer server,
+      Http2Connections http2,
+      WaitingRequests waiting) {
     this.waiting = waiting;
     this.context = context;
     this.server = server;

@@ -127,7 +127,7 @@ final class KeptFieldsTest extends RegisterServer {
 
     Reply corrected = put(NAMESPACE, snowflake, "'layout':{'preset':'twitter'}");
     assertKept("[workers]", corrected);
-    assertEquals("512-1023", corrected.json().path("workers").asText());
+    assertEquals("512-1023", corrected.json().path("workers").asString());
     assertKept("[]", put(NAMESPACE, snowflake, "'layout':{'worker_bits':8}"));
   }
 

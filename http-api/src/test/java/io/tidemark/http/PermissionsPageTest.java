@@ -125,7 +125,10 @@ final class PermissionsPageTest extends SharedServer {
         key.equals(NO_KEY)
             ? server.send(method, path, BodyPublishers.noBody())
             : server.send(method, path, BodyPublishers.noBody(), "Authorization", "Bearer " + key);
-    String code = reply.status() >= 400 && reply.body().startsWith("{") ? reply.json().path("code").asString() : "";
+    String code =
+        reply.status() >= 400 && reply.body().startsWith("{")
+            ? reply.json().path("code").asString()
+            : "";
     return !code.equals("credentials_required") && !code.equals("not_allowed");
   }
 }

@@ -9,8 +9,8 @@ import java.util.concurrent.locks.LockSupport;
 
 /**
  * Makes reservations all the time, on the first of some nodes that answers, and measures the
- * longest time without one. Its namespace reserves nothing in advance, so every ID is a
- * reservation that was proposed after the ID was asked for.
+ * longest time without one. Its namespace reserves nothing in advance, so every ID is a reservation
+ * that was proposed after the ID was asked for.
  */
 final class ReservationGaps implements AutoCloseable {
 

@@ -1,8 +1,5 @@
 package io.tidemark.jepsen.workload;
 
-import java.util.stream.Stream;
-import java.util.stream.IntStream;
-import java.util.concurrent.TimeUnit;
 import io.tidemark.jepsen.checker.Checker;
 import io.tidemark.jepsen.checker.Rising;
 import io.tidemark.jepsen.checker.Unique;
@@ -10,7 +7,10 @@ import io.tidemark.jepsen.client.CallResult;
 import io.tidemark.jepsen.client.NodeClient;
 import io.tidemark.jepsen.nemesis.Fault;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * Clients use and read {@code monotonic} sequences on all nodes concurrently, over HTTP and Redis.

@@ -197,9 +197,7 @@ public record Namespace(
 
     private static SequenceUsage of(LineStatus line) {
       return new SequenceUsage(
-          line.period().orElse(null),
-          line.left(),
-          Math.round(line.perSecond() * 1e3) / 1e3);
+          line.period().orElse(null), line.left(), Math.round(line.perSecond() * 1e3) / 1e3);
     }
   }
 
@@ -258,7 +256,8 @@ public record Namespace(
     return millis > 0 ? DurationText.of(millis) : null;
   }
 
-  private static @Nullable Optional<Instant> exhaustionOf(NamespaceRule rule, @Nullable LineStatus line) {
+  private static @Nullable Optional<Instant> exhaustionOf(
+      NamespaceRule rule, @Nullable LineStatus line) {
     OptionalLong fixed = rule.exhaustionMillis();
     if (fixed.isPresent()) {
       return Optional.of(Instant.ofEpochMilli(fixed.getAsLong()));

@@ -188,7 +188,6 @@ public final class PeerRpc<Q, A> {
       this(type, Integer.MAX_VALUE);
     }
 
-
     @Override
     public InputStream stream(T value) {
       try {

@@ -225,7 +225,9 @@ public final class MembershipCheck {
   public Identity joining() {
     // A term that is learned only after the addition may be later than that of every log.
     Identity admitted =
-        identity.admissionTerm() > 0 || lastIndex > identity.members().index() ? identity : identity.admittedIn(termOfAdmission());
+        identity.admissionTerm() > 0 || lastIndex > identity.members().index()
+            ? identity
+            : identity.admittedIn(termOfAdmission());
     return latest.addresses().containsKey(config.name())
         ? admitted
         : admitted.withMembers(

@@ -1,11 +1,9 @@
 package io.tidemark.node.cluster.exchange;
 
-import org.apache.ratis.thirdparty.io.grpc.StatusRuntimeException;
-import static org.junit.jupiter.api.Assertions.assertThrows;
-import java.util.Collections;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.tidemark.core.value.IdRange;
 import io.tidemark.core.value.NodeName;
@@ -22,12 +20,14 @@ import io.tidemark.node.log.counter.CounterRequest;
 import io.tidemark.node.log.counter.CounterValues;
 import java.io.IOException;
 import java.time.InstantSource;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
+import org.apache.ratis.thirdparty.io.grpc.StatusRuntimeException;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -104,7 +104,8 @@ class CounterStreamTest {
 
   @Test
   void anOversizedGroupIsNotDecoded() {
-    var item = CounterFrames.Item.of(new CounterRequest.Read(TestingNode.key("a"), PeriodLabel.NONE));
+    var item =
+        CounterFrames.Item.of(new CounterRequest.Read(TestingNode.key("a"), PeriodLabel.NONE));
     var frame =
         PeerRpc.COUNTERS.streamRequest(
             new CounterFrames.Request(1, TERM, Collections.nCopies(100_000, item)));
