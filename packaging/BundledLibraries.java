@@ -181,19 +181,18 @@ final class BundledLibraries {
             .forEach(found -> add(shaded, found.group(1), found.group(2), found.group(3)));
       }
     }
-    shaded.forEach(
-        (purl, library) -> {
-          if (!library.get(1).equals(component.path("name").asString())) {
-            component
-                .withArray("components")
-                .addObject()
-                .put("type", "library")
-                .put("group", library.get(0))
-                .put("name", library.get(1))
-                .put("version", library.get(2))
-                .put("purl", purl);
-          }
-        });
+    shaded.forEach((purl, library) -> {
+      if (!library.get(1).equals(component.path("name").asString())) {
+        component
+            .withArray("components")
+            .addObject()
+            .put("type", "library")
+            .put("group", library.get(0))
+            .put("name", library.get(1))
+            .put("version", library.get(2))
+            .put("purl", purl);
+      }
+    });
   }
 
   private static void add(Map<String, List<String>> libraries, Object... coordinates) {

@@ -103,15 +103,14 @@ public final class SimulatedIssuers {
             .issue(
                 new IssueRequest(RequestContext.ofNode(), source, 1),
                 task -> CompletableFuture.supplyAsync(task, Thread::startVirtualThread))
-            .whenComplete(
-                (result, thrown) -> {
-                  if (result instanceof Result.Success<?>) {
-                    issued.incrementAndGet();
-                  } else {
-                    failed.incrementAndGet();
-                    System.err.printf("%s: %s%n", issuer.self(), thrown == null ? result : thrown);
-                  }
-                });
+            .whenComplete((result, thrown) -> {
+              if (result instanceof Result.Success<?>) {
+                issued.incrementAndGet();
+              } else {
+                failed.incrementAndGet();
+                System.err.printf("%s: %s%n", issuer.self(), thrown == null ? result : thrown);
+              }
+            });
   }
 
   private void drain() {

@@ -78,11 +78,10 @@ public final class DocumentFiller {
     this.store = store;
     NamespaceKey key = new NamespaceKey(TenantId.DEFAULT, name);
     this.namespace =
-        store.read(
-            view ->
-                Objects.requireNonNull(
-                    view.table(NamespaceRecord.TABLE).get(key),
-                    "the newest snapshot has no namespace " + name));
+        store.read(view ->
+            Objects.requireNonNull(
+                view.table(NamespaceRecord.TABLE).get(key),
+                "the newest snapshot has no namespace " + name));
   }
 
   public static void main(String[] arguments) throws IOException, InterruptedException {

@@ -39,10 +39,9 @@ final class BenchmarksTest {
                     .build())
             .run();
     assertTrue(results.size() >= 12, "only " + results.size());
-    results.forEach(
-        result ->
-            assertTrue(
-                result.getPrimaryResult().getScore() > 0, () -> result.getParams().getBenchmark()));
+    results.forEach(result ->
+        assertTrue(
+            result.getPrimaryResult().getScore() > 0, () -> result.getParams().getBenchmark()));
   }
 
   @Test

@@ -150,10 +150,9 @@ final class WrongGuesses {
         .map(option -> option.substring(2).replace('-', '_'))
         .filter(field -> ruleFields().anyMatch(field::equals))
         .findFirst()
-        .map(
-            field ->
-                "Give %s as an argument without dashes, as in: kind=sequence start=1000"
-                    .formatted(field));
+        .map(field ->
+            "Give %s as an argument without dashes, as in: kind=sequence start=1000"
+                .formatted(field));
   }
 
   private static Stream<String> ruleFields() {

@@ -284,12 +284,10 @@ final class AdviceWorksTest {
     String commands = node.follow(node.error("tenant put gone"), "gone", "gone -o plain").out();
     commands.lines().forEach(line -> node.ok(line.substring("tidemark ".length())));
 
-    rules.forEach(
-        (name, rule) ->
-            assertFalse(
-                node.json("namespace put %s %s --tenant gone".formatted(name, rule))
-                    .has("previous"),
-                name));
+    rules.forEach((name, rule) ->
+        assertFalse(
+            node.json("namespace put %s %s --tenant gone".formatted(name, rule)).has("previous"),
+            name));
     assertEquals(id, node.ok(invoice).out());
   }
 

@@ -83,17 +83,15 @@ final class CertificateReloadTest {
     var sockets = new OutboundTrust(ca).context().getSocketFactory();
     Awaitility.await()
         .atMost(Duration.ofSeconds(50))
-        .untilAsserted(
-            () -> {
-              for (int port = ports; port < ports + 3; port++) {
-                try (SSLSocket socket = (SSLSocket) sockets.createSocket("127.0.0.1", port)) {
-                  socket.startHandshake();
-                } catch (IOException e) {
-                  throw new AssertionError(
-                      "port %d: %s%n%s".formatted(port, e, server.output()), e);
-                }
-              }
-            });
+        .untilAsserted(() -> {
+          for (int port = ports; port < ports + 3; port++) {
+            try (SSLSocket socket = (SSLSocket) sockets.createSocket("127.0.0.1", port)) {
+              socket.startHandshake();
+            } catch (IOException e) {
+              throw new AssertionError("port %d: %s%n%s".formatted(port, e, server.output()), e);
+            }
+          }
+        });
   }
 
   private static void issue(Path pem, Path ca) throws IOException {

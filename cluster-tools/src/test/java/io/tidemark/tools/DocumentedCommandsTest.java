@@ -77,9 +77,8 @@ final class DocumentedCommandsTest {
     Matcher choice = CHOICE.matcher(command);
     return choice.find()
         ? Stream.of(choice.group().split("\\|", -1))
-            .map(
-                chosen ->
-                    command.substring(0, choice.start()) + chosen + command.substring(choice.end()))
+            .map(chosen ->
+                command.substring(0, choice.start()) + chosen + command.substring(choice.end()))
             .toList()
         : List.of(command);
   }

@@ -236,14 +236,13 @@ public final class Diagnosis {
     found.otherwiseOk("members", "Every member is ready");
     checks
         .loneFounders()
-        .forEach(
-            (name, risk) ->
-                found.add(
-                    Severity.WARNING,
-                    "peers",
-                    name,
-                    capitalized(risk),
-                    capitalized(checks.loneFounderAdvice())));
+        .forEach((name, risk) ->
+            found.add(
+                Severity.WARNING,
+                "peers",
+                name,
+                capitalized(risk),
+                capitalized(checks.loneFounderAdvice())));
     cluster.members().forEach(this::warnOfMissingRecord);
   }
 
@@ -319,14 +318,9 @@ public final class Diagnosis {
                 .formatted(name, new ClockOffset(value.longValue()).amount()),
         "Check its time synchronisation");
     TimeFault.find(cluster, checks.voters())
-        .ifPresent(
-            fault ->
-                found.add(
-                    Severity.CRITICAL,
-                    "clock",
-                    null,
-                    capitalized(fault.summary()),
-                    fault.remedy()));
+        .ifPresent(fault ->
+            found.add(
+                Severity.CRITICAL, "clock", null, capitalized(fault.summary()), fault.remedy()));
     found.otherwiseOk("clock", "The clocks of the members that respond agree");
     checkMetric(
         "disk",
@@ -363,30 +357,28 @@ public final class Diagnosis {
   private void checkHistory() {
     checks
         .historyMismatches()
-        .forEach(
-            (name, mismatch) ->
-                found.add(
-                    Severity.CRITICAL,
-                    "history",
-                    name,
-                    capitalized(mismatch),
-                    "Save a backup from each member. Then start any missing voters, so that a"
-                        + " majority decides"));
+        .forEach((name, mismatch) ->
+            found.add(
+                Severity.CRITICAL,
+                "history",
+                name,
+                capitalized(mismatch),
+                "Save a backup from each member. Then start any missing voters, so that a"
+                    + " majority decides"));
     found.otherwiseOk("history", "No member reports a history that differs");
   }
 
   private void checkCertificates(@Nullable Instant httpsEnd, Instant now) {
     checks
         .expiringCertificates(now)
-        .forEach(
-            (name, validity) ->
-                addExpiry(
-                    "peer",
-                    name,
-                    validity,
-                    Remedy.run(
-                        "Replace its CA if that is what expires. Otherwise run",
-                        "tidemark certs renew " + name)));
+        .forEach((name, validity) ->
+            addExpiry(
+                "peer",
+                name,
+                validity,
+                Remedy.run(
+                    "Replace its CA if that is what expires. Otherwise run",
+                    "tidemark certs renew " + name)));
     CertificateValidity https = httpsEnd == null ? null : new CertificateValidity(httpsEnd, now);
     if (https != null && https.isRenewalDue()) {
       addExpiry(

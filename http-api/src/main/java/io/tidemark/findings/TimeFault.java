@@ -34,12 +34,11 @@ record TimeFault(String summary, Remedy remedy) {
         .findFirst()
         .map(clock -> new ClockOffset(replicated.toEpochMilli() - clock.toEpochMilli()))
         .filter(lead -> lead.millis() > 0 && lead.isOff())
-        .map(
-            lead ->
-                new TimeFault(
-                    "replicated time is %s most voters' clocks".formatted(lead),
-                    Remedy.of(
-                        "Correct the clocks if they are behind. Until they reach %s, records get that time, and leases and transactions don't expire"
-                            .formatted(replicated))));
+        .map(lead ->
+            new TimeFault(
+                "replicated time is %s most voters' clocks".formatted(lead),
+                Remedy.of(
+                    "Correct the clocks if they are behind. Until they reach %s, records get that time, and leases and transactions don't expire"
+                        .formatted(replicated))));
   }
 }

@@ -75,15 +75,14 @@ final class TrafficFindings {
         .map(issuer -> issuer.name().value())
         .distinct()
         .filter(name -> !reporting.contains(name))
-        .forEach(
-            name ->
-                found.add(
-                    Severity.WARNING,
-                    "issuers",
-                    name,
-                    "Issuer %s is in contact with no voter that responds".formatted(name),
-                    "Start it, or check its network. If it is gone for good, its lease expires"
-                        + " within five minutes"));
+        .forEach(name ->
+            found.add(
+                Severity.WARNING,
+                "issuers",
+                name,
+                "Issuer %s is in contact with no voter that responds".formatted(name),
+                "Start it, or check its network. If it is gone for good, its lease expires"
+                    + " within five minutes"));
     found.otherwiseOk("issuers", "Every issuer is in contact with a voter");
   }
 }

@@ -28,14 +28,13 @@ final class ZoneCheck {
     }
     SortedMap<String, List<String>> zones = group(voters, Member::zone);
     List<String> warnings = new ArrayList<>();
-    zones.forEach(
-        (zone, names) -> {
-          if (2 * names.size() >= voters.size()) {
-            warnings.add(
-                "zone %s holds %d of %d voters, so its loss would leave no majority"
-                    .formatted(zone, names.size(), voters.size()));
-          }
-        });
+    zones.forEach((zone, names) -> {
+      if (2 * names.size() >= voters.size()) {
+        warnings.add(
+            "zone %s holds %d of %d voters, so its loss would leave no majority"
+                .formatted(zone, names.size(), voters.size()));
+      }
+    });
     List<Member> up = voters.stream().filter(ZoneCheck::isUp).toList();
     name(up, voter -> voter.zone() == null, "no zone is set on ", warnings);
     name(voters, voter -> !isUp(voter), "nothing known of ", warnings);

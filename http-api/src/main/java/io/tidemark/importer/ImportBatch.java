@@ -82,11 +82,10 @@ record ImportBatch(List<DocumentRow> rows) {
   private String withRows(String detail) {
     return DOCUMENT
         .matcher(detail)
-        .replaceAll(
-            found -> {
-              int index = Integer.parseInt(found.group(1));
-              return index < rows.size() ? "row " + rows.get(index).row() : found.group();
-            });
+        .replaceAll(found -> {
+          int index = Integer.parseInt(found.group(1));
+          return index < rows.size() ? "row " + rows.get(index).row() : found.group();
+        });
   }
 
   private static ImportRequest.ImportRow toRequest(DocumentRow row) {

@@ -319,13 +319,12 @@ final class ImportPlan {
     Set<DocumentRow> strays = new LinkedHashSet<>();
     checked.stream()
         .collect(Collectors.groupingBy(each -> each.place().line()))
-        .forEach(
-            (name, ascending) -> {
-              ImportedLine line = totals.line(name);
-              if (line != null) {
-                strays(line, ascending, jumpMax).forEach(stray -> strays.add(stray.row()));
-              }
-            });
+        .forEach((name, ascending) -> {
+          ImportedLine line = totals.line(name);
+          if (line != null) {
+            strays(line, ascending, jumpMax).forEach(stray -> strays.add(stray.row()));
+          }
+        });
     if (strays.isEmpty()) {
       return;
     }

@@ -59,19 +59,18 @@ public final class SharedNumbers {
     InvoiceColumns columns = InvoiceColumns.of(findings.layout().headings());
     boolean hasDates = findings.layout().columns().containsKey("date");
     hasLineItems = columns.hasLineItems();
-    file.readWithCells(
-        (document, row) -> {
-          runs += document.id().equals(previousId) ? 0 : 1;
-          previousId = document.id();
-          documents.accept(
-              document,
-              new RowTraits(
-                  runs,
-                  document.type().hashCode(),
-                  hash(row, columns.customer()),
-                  hash(row, columns.total()),
-                  (hasDates && document.date().isEmpty()) ? 0 : row.cells().hashCode()));
-        });
+    file.readWithCells((document, row) -> {
+      runs += document.id().equals(previousId) ? 0 : 1;
+      previousId = document.id();
+      documents.accept(
+          document,
+          new RowTraits(
+              runs,
+              document.type().hashCode(),
+              hash(row, columns.customer()),
+              hash(row, columns.total()),
+              (hasDates && document.date().isEmpty()) ? 0 : row.cells().hashCode()));
+    });
   }
 
   private static int hash(TableRow row, int position) {

@@ -346,18 +346,16 @@ final class ConnectionHandler extends ChannelInboundHandlerAdapter {
     }
     waiting = true;
     var _ =
-        later.whenComplete(
-            (writing, failure) ->
-                context
-                    .executor()
-                    .execute(
-                        () -> {
-                          if (failure == null) {
-                            resume(context, writing);
-                          } else {
-                            exceptionCaught(context, failure);
-                          }
-                        }));
+        later.whenComplete((writing, failure) ->
+            context
+                .executor()
+                .execute(() -> {
+                  if (failure == null) {
+                    resume(context, writing);
+                  } else {
+                    exceptionCaught(context, failure);
+                  }
+                }));
   }
 
   private void resume(ChannelHandlerContext context, Consumer<RespWriter> writing) {

@@ -151,11 +151,9 @@ record ForwardedCounters(Forwarder forwarder, Channel connection) implements Cou
     Problem.Code code =
         ApiNames.find(Problem.Code.class, details.code())
             .filter(found -> !HttpProblems.isOwn(found))
-            .orElseThrow(
-                () ->
-                    new IllegalStateException(
-                        "a voter responded with %s: %s"
-                            .formatted(details.code(), details.detail())));
+            .orElseThrow(() ->
+                new IllegalStateException(
+                    "a voter responded with %s: %s".formatted(details.code(), details.detail())));
     if (!details.outcome().equals(ApiNames.of(Problem.Effect.REFUSED))) {
       return Problem.unknown(code, details.detail(), true);
     }

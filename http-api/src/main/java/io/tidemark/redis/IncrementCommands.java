@@ -62,15 +62,14 @@ final class IncrementCommands {
             batch.key(),
             batch.count(),
             /* costly= */ false) // It has had its turn on the event loop.
-        .handle(
-            (later, failure) ->
-                late -> {
-                  if (failure == null) {
-                    respond(session, batch, written(later), late);
-                  } else {
-                    fail(session, batch, failure, late);
-                  }
-                });
+        .handle((later, failure) ->
+            late -> {
+              if (failure == null) {
+                respond(session, batch, written(later), late);
+              } else {
+                fail(session, batch, failure, late);
+              }
+            });
   }
 
   /** Returns the turns of the large increments on an event loop. */

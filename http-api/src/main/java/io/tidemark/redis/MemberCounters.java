@@ -35,25 +35,23 @@ record MemberCounters(NodeServices node) implements Counters {
   public Result<Boolean> create(Client client, RedisKey key, long start) {
     NamespaceRule rule = PlainRule.startingAt(start, key.description());
     var options = new Options(false, false, EnumSet.complementOf(EnumSet.of(Safeguard.START)));
-    return Result.attempt(
-        () ->
-            node.serving()
-                .namespaces()
-                .put(client.context(), key.name(), rule, new Precondition.Absent(), false, options)
-                .namespace()
-                .isFrozen());
+    return Result.attempt(() ->
+        node.serving()
+            .namespaces()
+            .put(client.context(), key.name(), rule, new Precondition.Absent(), false, options)
+            .namespace()
+            .isFrozen());
   }
 
   @Override
   public Result<List<String>> raise(Client client, NamespaceName name, long next, boolean dryRun) {
     var raise = new MarkService.Raise(Optional.empty(), "", next, GapRecord.REDIS_SET_REASON);
-    return Result.attempt(
-        () -> {
-          MarkService marks = node.serving().marks();
-          return (dryRun
-                  ? marks.previewRaise(client.context(), name, raise)
-                  : marks.raise(client.context(), name, raise, null))
-              .warnings();
-        });
+    return Result.attempt(() -> {
+      MarkService marks = node.serving().marks();
+      return (dryRun
+              ? marks.previewRaise(client.context(), name, raise)
+              : marks.raise(client.context(), name, raise, null))
+          .warnings();
+    });
   }
 }

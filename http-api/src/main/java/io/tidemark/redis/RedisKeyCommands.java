@@ -204,15 +204,14 @@ final class RedisKeyCommands {
 
     private <T> CompletionStage<Void> step(
         CompletionStage<Result<T>> stage, Function<T, CompletionStage<Void>> onSuccess) {
-      return stage.thenCompose(
-          outcome ->
-              switch (outcome) {
-                case Result.Success<T>(T result) -> onSuccess.apply(result);
-                case Result.Failure<T>(Problem refusal) -> {
-                  problem = refusal;
-                  yield done();
-                }
-              });
+      return stage.thenCompose(outcome ->
+          switch (outcome) {
+            case Result.Success<T>(T result) -> onSuccess.apply(result);
+            case Result.Failure<T>(Problem refusal) -> {
+              problem = refusal;
+              yield done();
+            }
+          });
     }
 
     Responses finish(@Nullable Throwable failure) {

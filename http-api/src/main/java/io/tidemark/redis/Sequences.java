@@ -105,11 +105,10 @@ final class Sequences {
                     Result::failure)
                 .toCompletableFuture();
     return node.issue(request(context, name, count), blocking)
-        .thenCompose(
-            result ->
-                isMissing(result)
-                    ? issueOnThread(context, login, key, count)
-                    : CompletableFuture.completedStage(result));
+        .thenCompose(result ->
+            isMissing(result)
+                ? issueOnThread(context, login, key, count)
+                : CompletableFuture.completedStage(result));
   }
 
   /** Returns the turns of the large increments on an event loop. */
@@ -229,11 +228,10 @@ final class Sequences {
           return switch (created) {
             case Result.Success<Boolean> _ when seed.isPresent() -> readBack.apply(ifPresent);
             case Result.Success<Boolean>(Boolean frozen) ->
-                readBack.apply(
-                    counter ->
-                        needsRaise(counter, create)
-                            ? raise.from(counter)
-                            : setResult(frozen, counter, create));
+                readBack.apply(counter ->
+                    needsRaise(counter, create)
+                        ? raise.from(counter)
+                        : setResult(frozen, counter, create));
             case Result.Failure<Boolean>(Problem problem) ->
                 isConcurrentCreate(problem) ? readBack.apply(ifPresent) : Result.failure(problem);
           };
@@ -293,11 +291,10 @@ final class Sequences {
       Client client, RedisKey key, Consumer<DeletedCounter> check) {
     return switch (client.login().counters().getDeleted(client, key.name())) {
       case Result.Success<DeletedCounter>(DeletedCounter deleted) ->
-          Result.attempt(
-              () -> {
-                check.accept(deleted);
-                return createNamespace(client, key, deleted.start(), false).orThrow();
-              });
+          Result.attempt(() -> {
+            check.accept(deleted);
+            return createNamespace(client, key, deleted.start(), false).orThrow();
+          });
       case Result.Failure<DeletedCounter>(Problem problem) ->
           problem.code() == Problem.Code.NAMESPACE_NOT_FOUND
               ? createNamespace(client, key, SequenceRule.DEFAULT.start(), false)

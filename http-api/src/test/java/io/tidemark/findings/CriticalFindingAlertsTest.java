@@ -81,11 +81,9 @@ final class CriticalFindingAlertsTest {
         .flatMap(List::stream)
         .filter(entry -> !entry.startsWith("none: "))
         .flatMap(Pattern.compile(" ")::splitAsStream)
-        .forEach(
-            alert -> {
-              assertTrue(rules.contains("- alert: " + alert + "\n"), alert + " has no rule");
-              assertTrue(
-                  tests.contains("alertname=\"%s\", ".formatted(alert)), alert + " never fires");
-            });
+        .forEach(alert -> {
+          assertTrue(rules.contains("- alert: " + alert + "\n"), alert + " has no rule");
+          assertTrue(tests.contains("alertname=\"%s\", ".formatted(alert)), alert + " never fires");
+        });
   }
 }

@@ -73,11 +73,10 @@ final class CompensationsTest extends SharedServer {
     Awaitility.await()
         .atMost(Duration.ofSeconds(15))
         .pollInterval(Duration.ofMillis(5))
-        .until(
-            () -> {
-              server.node.real().advance(Duration.ofHours(2));
-              return ok(server.get(list)).path("compensations").size() == 2;
-            });
+        .until(() -> {
+          server.node.real().advance(Duration.ofHours(2));
+          return ok(server.get(list)).path("compensations").size() == 2;
+        });
     JsonNode first = ok(server.get(list + "&limit=1"));
     JsonNode second =
         ok(server.get(list + "&page_token=" + first.path("next_page_token").asString()));

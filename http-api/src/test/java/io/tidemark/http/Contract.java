@@ -109,16 +109,14 @@ final class Contract {
     List<Operation> operations = new ArrayList<>();
     DOCUMENT
         .path("paths")
-        .forEachEntry(
-            (path, methods) ->
-                methods.forEachEntry(
-                    (method, json) ->
-                        operations.add(
-                            new Operation(
-                                method.toUpperCase(Locale.ROOT),
-                                pattern(path),
-                                path.replaceAll("\\{\\w+}", "").length(),
-                                json))));
+        .forEachEntry((path, methods) ->
+            methods.forEachEntry((method, json) ->
+                operations.add(
+                    new Operation(
+                        method.toUpperCase(Locale.ROOT),
+                        pattern(path),
+                        path.replaceAll("\\{\\w+}", "").length(),
+                        json))));
     return operations;
   }
 

@@ -45,11 +45,10 @@ final class DocumentsTest extends SharedServer {
     InMemoryNode node = server.node.real();
     node.member()
         .log
-        .reads(
-            () -> {
-              node.loseQuorum();
-              return new ReplicatedLog.ReadPoint.Reached(new LogPosition(1, 1));
-            });
+        .reads(() -> {
+          node.loseQuorum();
+          return new ReplicatedLog.ReadPoint.Reached(new LogPosition(1, 1));
+        });
   }
 
   private Reply csv(String path) throws Exception {

@@ -463,17 +463,16 @@ final class GenerateTest extends SharedServer {
       List<Future<Boolean>> calls = new ArrayList<>();
       for (int caller = 0; caller < 16; caller++) {
         calls.add(
-            callers.submit(
-                () -> {
-                  for (int i = 0; i < 50; i++) {
-                    server
-                        .post("/generate", "{\"count\":7}")
-                        .json()
-                        .path("ids")
-                        .forEach(id -> ids.add(id.asString()));
-                  }
-                  return true;
-                }));
+            callers.submit(() -> {
+              for (int i = 0; i < 50; i++) {
+                server
+                    .post("/generate", "{\"count\":7}")
+                    .json()
+                    .path("ids")
+                    .forEach(id -> ids.add(id.asString()));
+              }
+              return true;
+            }));
       }
       for (Future<Boolean> call : calls) {
         assertTrue(call.get());

@@ -59,11 +59,10 @@ final class HttpServerTest {
     CompletableFuture<Reply> reply = inBackground(() -> server.post("/generate", "{}"));
     await(running);
     CompletableFuture<Boolean> stopped =
-        inBackground(
-            () -> {
-              server.server.stop(RunningServer.DRAIN_MILLIS_MAX);
-              return true;
-            });
+        inBackground(() -> {
+          server.server.stop(RunningServer.DRAIN_MILLIS_MAX);
+          return true;
+        });
     Awaitility.await().until(() -> refusesConnections(port));
     assertTrue(!stopped.isDone(), "it waits for the request");
     release.countDown();
@@ -133,15 +132,14 @@ final class HttpServerTest {
     CompletableFuture<T> result = new CompletableFuture<>();
     FutureTask<T> task = new FutureTask<>(call);
     Thread.ofVirtual()
-        .start(
-            () -> {
-              task.run();
-              try {
-                result.complete(task.get());
-              } catch (InterruptedException | ExecutionException e) {
-                result.completeExceptionally(e);
-              }
-            });
+        .start(() -> {
+          task.run();
+          try {
+            result.complete(task.get());
+          } catch (InterruptedException | ExecutionException e) {
+            result.completeExceptionally(e);
+          }
+        });
     return result;
   }
 

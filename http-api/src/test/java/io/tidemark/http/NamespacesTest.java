@@ -375,9 +375,8 @@ final class NamespacesTest extends SharedServer {
             new RequestContext(TenantId.DEFAULT, "", "change-2"),
             new RequestContext(TenantId.DEFAULT, "", "change-3")),
         server.node.changes().stream()
-            .map(
-                change ->
-                    new RequestContext(change.tenant(), change.principal(), change.requestId()))
+            .map(change ->
+                new RequestContext(change.tenant(), change.principal(), change.requestId()))
             .toList());
   }
 
@@ -393,12 +392,11 @@ final class NamespacesTest extends SharedServer {
             "raise", server.post(ORDERS + "/raise", "{\"to\":1}"),
             "get", server.get(ORDERS),
             "list", server.get("/v1/namespaces"));
-    replies.forEach(
-        (_, reply) -> {
-          assertProblem(reply, 503, "no_quorum");
-          assertEquals("1", reply.header("Retry-After"));
-          assertTrue(reply.json().path("retryable").asBoolean());
-        });
+    replies.forEach((_, reply) -> {
+      assertProblem(reply, 503, "no_quorum");
+      assertEquals("1", reply.header("Retry-After"));
+      assertTrue(reply.json().path("retryable").asBoolean());
+    });
   }
 
   @Test

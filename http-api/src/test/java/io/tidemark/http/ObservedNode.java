@@ -191,12 +191,11 @@ public final class ObservedNode implements NodeServices, AutoCloseable {
     }
     Runnable wait = waiting;
     if (wait != null && waits.test(request.count())) {
-      return blocking.run(
-          () -> {
-            wait.run();
-            record(request);
-            return real.issue(request, BlockingRunner.CALLING_THREAD).join();
-          });
+      return blocking.run(() -> {
+        wait.run();
+        record(request);
+        return real.issue(request, BlockingRunner.CALLING_THREAD).join();
+      });
     }
     record(request);
     Integer gap = gaps.poll();

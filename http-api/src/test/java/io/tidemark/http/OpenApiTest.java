@@ -40,9 +40,8 @@ final class OpenApiTest extends SharedServer {
         SchemaRegistry.withDefaultDialect(
             SpecificationVersion.DRAFT_2020_12,
             registry ->
-                registry.schemaIdResolvers(
-                    ids ->
-                        ids.mapPrefix("https://spec.openapis.org", "classpath:spec.openapis.org")));
+                registry.schemaIdResolvers(ids ->
+                    ids.mapPrefix("https://spec.openapis.org", "classpath:spec.openapis.org")));
     assertEquals(
         List.of(),
         schemas
@@ -70,12 +69,10 @@ final class OpenApiTest extends SharedServer {
     Set<String> described = new TreeSet<>();
     Contract.DOCUMENT
         .path("paths")
-        .forEachEntry(
-            (path, methods) ->
-                methods
-                    .propertyNames()
-                    .forEach(
-                        method -> described.add(method.toUpperCase(Locale.ROOT) + " " + path)));
+        .forEachEntry((path, methods) ->
+            methods
+                .propertyNames()
+                .forEach(method -> described.add(method.toUpperCase(Locale.ROOT) + " " + path)));
     assertEquals(routes(), described);
     List<String> ids = Contract.DOCUMENT.findValuesAsString("operationId");
     assertEquals(described.size(), Set.copyOf(ids).size(), ids::toString);
@@ -88,12 +85,11 @@ final class OpenApiTest extends SharedServer {
               .getBean(Router.class)
               .uriRoutes()
               .filter(route -> !route.getHttpMethodName().equals("HEAD"))
-              .map(
-                  route ->
-                      "%s %s"
-                          .formatted(
-                              route.getHttpMethodName(),
-                              route.getUriMatchTemplate().toPathString().replace("{+", "{")))
+              .map(route ->
+                  "%s %s"
+                      .formatted(
+                          route.getHttpMethodName(),
+                          route.getUriMatchTemplate().toPathString().replace("{+", "{")))
               .collect(Collectors.toCollection(TreeSet::new));
       // These routes are handled before the router.
       routes.add("POST /generate");
@@ -129,9 +125,8 @@ final class OpenApiTest extends SharedServer {
         Stream.of("NamespaceRule", "SnowflakeLayout")
             .map(name -> Contract.DOCUMENT.at("/components/schemas/" + name + "/properties"))
             .flatMap(JsonNode::propertyStream)
-            .filter(
-                field ->
-                    field.getValue().findValues("type").toString().matches(".*(null|boolean).*"))
+            .filter(field ->
+                field.getValue().findValues("type").toString().matches(".*(null|boolean).*"))
             .map(field -> field.getKey())
             .toList();
     assertEquals(List.of("never_issued", "preset"), alwaysSent);

@@ -156,10 +156,9 @@ final class QueryParametersTest extends SharedServer {
 
   static Stream<String> writes() {
     return apiRoutes()
-        .filter(
-            route ->
-                !route.matches(
-                    "(GET|PATCH) .*|.*/(import|import-file|reconcile|raise|continue|resume)"));
+        .filter(route ->
+            !route.matches(
+                "(GET|PATCH) .*|.*/(import|import-file|reconcile|raise|continue|resume)"));
   }
 
   @ParameterizedTest

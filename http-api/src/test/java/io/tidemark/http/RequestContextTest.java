@@ -292,9 +292,8 @@ final class RequestContextTest extends SharedServer {
         List.of(new RequestContext(TenantId.DEFAULT, PRINCIPAL, requestId)),
         server.node.changes().stream()
             .skip(skipped)
-            .map(
-                change ->
-                    new RequestContext(change.tenant(), change.principal(), change.requestId()))
+            .map(change ->
+                new RequestContext(change.tenant(), change.principal(), change.requestId()))
             .distinct()
             .toList());
   }

@@ -55,10 +55,9 @@ final class RouteCostsTest {
 
   @Test
   void probesAndMetricsNeverWaitForATurn() {
-    assertNone(
-        route ->
-            (route.getAnnotationMetadata().hasAnnotation(NonBlocking.class)
-                    || route.getUriMatchTemplate().toPathString().equals("/metrics"))
-                && !costs(route, Cost.Size.SMALL));
+    assertNone(route ->
+        (route.getAnnotationMetadata().hasAnnotation(NonBlocking.class)
+                || route.getUriMatchTemplate().toPathString().equals("/metrics"))
+            && !costs(route, Cost.Size.SMALL));
   }
 }

@@ -101,17 +101,14 @@ final class ConnectionHandlerTest {
     Awaitility.await()
         .pollDelay(Duration.ZERO)
         .pollInterval(Duration.ofMillis(1))
-        .until(
-            () -> {
-              channel.runPendingTasks();
-              for (ByteBuf next = channel.readOutbound();
-                  next != null;
-                  next = channel.readOutbound()) {
-                come.append(next.toString(StandardCharsets.UTF_8));
-                next.release();
-              }
-              return come.length() >= expected.length();
-            });
+        .until(() -> {
+          channel.runPendingTasks();
+          for (ByteBuf next = channel.readOutbound(); next != null; next = channel.readOutbound()) {
+            come.append(next.toString(StandardCharsets.UTF_8));
+            next.release();
+          }
+          return come.length() >= expected.length();
+        });
     assertEquals(expected, come.toString());
   }
 
@@ -121,11 +118,10 @@ final class ConnectionHandlerTest {
         Unpooled.wrappedBuffer(CommandReaderTest.array(List.of(command.split(" ", -1)))));
     Awaitility.await()
         .pollInterval(Duration.ofMillis(1))
-        .until(
-            () -> {
-              channel.runPendingTasks();
-              return !channel.outboundMessages().isEmpty();
-            });
+        .until(() -> {
+          channel.runPendingTasks();
+          return !channel.outboundMessages().isEmpty();
+        });
     ByteBuf response = channel.readOutbound();
     String text = response.toString(StandardCharsets.UTF_8);
     response.release();

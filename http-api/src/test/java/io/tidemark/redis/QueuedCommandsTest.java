@@ -111,11 +111,10 @@ final class QueuedCommandsTest {
             "INCR a; EXPIRE a soon", "not an integer",
             "INCR a; HELLO 3", "not allowed inside a transaction",
             "INCRBY a 10000; INCR a", "at most 10000 numbers")
-        .forEach(
-            (commands, cause) -> {
-              String error = exec(commands);
-              assertTrue(error.startsWith("-EXECABORT ") && error.contains(cause), error);
-            });
+        .forEach((commands, cause) -> {
+          String error = exec(commands);
+          assertTrue(error.startsWith("-EXECABORT ") && error.contains(cause), error);
+        });
     redis.expect(
         """
         MULTI => +OK

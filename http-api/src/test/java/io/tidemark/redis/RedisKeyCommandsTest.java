@@ -284,11 +284,10 @@ final class RedisKeyCommandsTest {
     node.member()
         .log
         .store()
-        .writeOnly(
-            tables ->
-                tables
-                    .table(TenantRecord.TABLE)
-                    .put(other, new TenantRecord(other, TenantLimits.NONE, 0, 0, 0, 0)));
+        .writeOnly(tables ->
+            tables
+                .table(TenantRecord.TABLE)
+                .put(other, new TenantRecord(other, TenantLimits.NONE, 0, 0, 0, 0)));
     redis.expect("INCR k => :1\nINCR gone => :1\nSET k 10 => +OK\nSET k 20 => +OK");
     node.delete("gone");
     node.real().commit(RequestContext.ofNode(), new LimitCommand.SetLimits(2, 2, 2));

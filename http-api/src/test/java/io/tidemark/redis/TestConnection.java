@@ -87,19 +87,18 @@ final class TestConnection implements AutoCloseable {
         .pollDelay(Duration.ZERO)
         .pollInterval(Duration.ofMillis(1))
         .atMost(Duration.ofMinutes(1))
-        .until(
-            () -> {
-              channel.runPendingTasks();
-              for (ByteBuf in = channel.readOutbound(); in != null; in = channel.readOutbound()) {
-                Deque<String> lines =
-                    new ArrayDeque<>(in.toString(StandardCharsets.UTF_8).lines().toList());
-                in.release();
-                while (!lines.isEmpty()) {
-                  responses.add(render(lines));
-                }
-              }
-              return responses.size() >= commands.size();
-            });
+        .until(() -> {
+          channel.runPendingTasks();
+          for (ByteBuf in = channel.readOutbound(); in != null; in = channel.readOutbound()) {
+            Deque<String> lines =
+                new ArrayDeque<>(in.toString(StandardCharsets.UTF_8).lines().toList());
+            in.release();
+            while (!lines.isEmpty()) {
+              responses.add(render(lines));
+            }
+          }
+          return responses.size() >= commands.size();
+        });
     return responses;
   }
 

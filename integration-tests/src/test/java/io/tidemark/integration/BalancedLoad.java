@@ -53,9 +53,8 @@ final class BalancedLoad implements AutoCloseable {
     }
     for (int first = 0; first < nodes.size(); first++) {
       int from = first;
-      ids.forEach(
-          (kind, seen) ->
-              clients.add(Thread.ofVirtual().name("balanced").start(() -> run(kind, seen, from))));
+      ids.forEach((kind, seen) ->
+          clients.add(Thread.ofVirtual().name("balanced").start(() -> run(kind, seen, from))));
     }
   }
 

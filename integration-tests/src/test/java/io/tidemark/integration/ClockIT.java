@@ -141,15 +141,14 @@ final class ClockIT {
   private void awaitClockOff(RealNode node) {
     Awaitility.await("the clock of " + node)
         .atMost(RealCluster.PATIENCE)
-        .until(
-            () -> {
-              for (var member : node.cluster().path("members")) {
-                if (member.path("name").asString().equals(node.name())) {
-                  Instant clock = Instant.parse(member.path("clock").asString());
-                  return Duration.between(clock, Instant.now()).abs().compareTo(TIME_OFF_MAX) > 0;
-                }
-              }
-              return false;
-            });
+        .until(() -> {
+          for (var member : node.cluster().path("members")) {
+            if (member.path("name").asString().equals(node.name())) {
+              Instant clock = Instant.parse(member.path("clock").asString());
+              return Duration.between(clock, Instant.now()).abs().compareTo(TIME_OFF_MAX) > 0;
+            }
+          }
+          return false;
+        });
   }
 }

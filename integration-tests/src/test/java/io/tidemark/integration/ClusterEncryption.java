@@ -50,12 +50,11 @@ final class ClusterEncryption {
     Awaitility.await("encryption is complete")
         .atMost(RealCluster.PATIENCE)
         .pollInterval(Duration.ofMillis(250))
-        .untilAsserted(
-            () -> {
-              JsonNode status = status();
-              assertTrue(status.path("enabled").asBoolean(), status::toString);
-              assertTrue(status.path("complete").asBoolean(), status::toString);
-            });
+        .untilAsserted(() -> {
+          JsonNode status = status();
+          assertTrue(status.path("enabled").asBoolean(), status::toString);
+          assertTrue(status.path("complete").asBoolean(), status::toString);
+        });
     return status();
   }
 

@@ -65,12 +65,11 @@ final class DocumentHistory {
 
   static void verifyDocuments(RealNode node, Map<String, String> documents) {
     assertEquals(documents.size(), Set.copyOf(documents.values()).size(), "distinct numbers");
-    documents.forEach(
-        (ref, number) ->
-            assertEquals(
-                number,
-                ok(node.get("/v1/namespaces/invoices/refs/" + ref)).path("id").asString(),
-                ref));
+    documents.forEach((ref, number) ->
+        assertEquals(
+            number,
+            ok(node.get("/v1/namespaces/invoices/refs/" + ref)).path("id").asString(),
+            ref));
   }
 
   private static String transaction(RealNode node, String path) {

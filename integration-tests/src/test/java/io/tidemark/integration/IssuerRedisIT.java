@@ -66,12 +66,11 @@ final class IssuerRedisIT {
     Awaitility.await("the issuer reports that it has loaded")
         .atMost(RealCluster.PATIENCE)
         .ignoreExceptions()
-        .until(
-            () -> {
-              try (Jedis redis = connect(voter().key())) {
-                return redis.info().contains("loading:0") && redis.exists("default");
-              }
-            });
+        .until(() -> {
+          try (Jedis redis = connect(voter().key())) {
+            return redis.info().contains("loading:0") && redis.exists("default");
+          }
+        });
   }
 
   @AfterAll

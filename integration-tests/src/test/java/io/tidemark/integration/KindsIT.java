@@ -79,22 +79,21 @@ final class KindsIT {
 
   /** All nodes at once, from both namespaces of every rule. */
   private static void issueEverywhere() {
-    PATTERNS.forEach(
-        (rule, pattern) -> {
-          List<CompletableFuture<List<String>>> batches = new ArrayList<>();
-          for (RealNode node : CLUSTER.nodes()) {
-            for (String namespace : NAMESPACES.getOrDefault(rule, List.of())) {
-              batches.add(CompletableFuture.supplyAsync(() -> batch(node, namespace)));
-            }
-          }
-          Set<String> issued = ISSUED.getOrDefault(rule, Set.of());
-          for (CompletableFuture<List<String>> batch : batches) {
-            for (String id : batch.join()) {
-              assertTrue(id.matches(pattern), () -> id + " by " + rule);
-              assertTrue(issued.add(id), () -> id + " was issued twice, by " + rule);
-            }
-          }
-        });
+    PATTERNS.forEach((rule, pattern) -> {
+      List<CompletableFuture<List<String>>> batches = new ArrayList<>();
+      for (RealNode node : CLUSTER.nodes()) {
+        for (String namespace : NAMESPACES.getOrDefault(rule, List.of())) {
+          batches.add(CompletableFuture.supplyAsync(() -> batch(node, namespace)));
+        }
+      }
+      Set<String> issued = ISSUED.getOrDefault(rule, Set.of());
+      for (CompletableFuture<List<String>> batch : batches) {
+        for (String id : batch.join()) {
+          assertTrue(id.matches(pattern), () -> id + " by " + rule);
+          assertTrue(issued.add(id), () -> id + " was issued twice, by " + rule);
+        }
+      }
+    });
   }
 
   @Test
@@ -118,15 +117,14 @@ final class KindsIT {
   @Order(3)
   void aNodeDecodesIdsThatAnotherIssued() {
     RealNode maker = CLUSTER.node(0);
-    NAMESPACES.forEach(
-        (rule, names) -> {
-          String id = batch(maker, names.getFirst()).getFirst();
-          JsonNode read =
-              CLUSTER.node(1).get("/v1/ids/%s?namespace=%s".formatted(id, names.getLast())).json();
-          assertTrue(rule.contains("\"kind\":" + read.path("kind")), () -> rule + ": " + read);
-          if (read.has("incarnation")) {
-            assertEquals(maker.name(), read.path("node").asString(), read::toString);
-          }
-        });
+    NAMESPACES.forEach((rule, names) -> {
+      String id = batch(maker, names.getFirst()).getFirst();
+      JsonNode read =
+          CLUSTER.node(1).get("/v1/ids/%s?namespace=%s".formatted(id, names.getLast())).json();
+      assertTrue(rule.contains("\"kind\":" + read.path("kind")), () -> rule + ": " + read);
+      if (read.has("incarnation")) {
+        assertEquals(maker.name(), read.path("node").asString(), read::toString);
+      }
+    });
   }
 }

@@ -22,11 +22,10 @@ final class NodeLogIT {
   private static void awaitLine(RealNode node, String... parts) {
     Awaitility.await("%s in the log of %s".formatted(List.of(parts), node))
         .atMost(RealCluster.PATIENCE)
-        .until(
-            () ->
-                node.logText()
-                    .lines()
-                    .anyMatch(line -> List.of(parts).stream().allMatch(line::contains)));
+        .until(() ->
+            node.logText()
+                .lines()
+                .anyMatch(line -> List.of(parts).stream().allMatch(line::contains)));
   }
 
   private static Answer call(RealNode node, String method, String path, String id, String body) {

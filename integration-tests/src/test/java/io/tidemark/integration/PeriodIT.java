@@ -64,10 +64,9 @@ final class PeriodIT {
     assertEquals(200, limit.status(), limit::toString);
     List<Namespace> namespaces =
         ZONES.stream()
-            .flatMap(
-                zone ->
-                    List.of("daily", "hourly").stream()
-                        .map(reset -> new Namespace(nameOf(zone, reset), zone, reset)))
+            .flatMap(zone ->
+                List.of("daily", "hourly").stream()
+                    .map(reset -> new Namespace(nameOf(zone, reset), zone, reset)))
             .toList();
     namespaces.forEach(this::put);
 
@@ -95,10 +94,8 @@ final class PeriodIT {
     for (Namespace namespace : namespaces) {
       values
           .get(namespace)
-          .forEach(
-              (label, numbers) ->
-                  assertTrue(
-                      numbers.contains(1L), () -> namespace + " began " + label + " above 1"));
+          .forEach((label, numbers) ->
+              assertTrue(numbers.contains(1L), () -> namespace + " began " + label + " above 1"));
     }
   }
 
@@ -168,13 +165,12 @@ final class PeriodIT {
   private String missing(List<Namespace> namespaces, Instant moment) {
     return namespaces.stream()
         .filter(namespace -> !printed(namespace, moment))
-        .map(
-            namespace ->
-                "%s printed no %s, but %s"
-                    .formatted(
-                        namespace,
-                        labelOf(namespace, moment),
-                        new TreeSet<>(values.getOrDefault(namespace, Map.of()).keySet())))
+        .map(namespace ->
+            "%s printed no %s, but %s"
+                .formatted(
+                    namespace,
+                    labelOf(namespace, moment),
+                    new TreeSet<>(values.getOrDefault(namespace, Map.of()).keySet())))
         .collect(Collectors.joining("; "));
   }
 

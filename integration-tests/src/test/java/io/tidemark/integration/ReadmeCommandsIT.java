@@ -107,9 +107,8 @@ final class ReadmeCommandsIT {
     assertTrue(typed.size() > 10, typed::toString);
     for (String line : typed) {
       List<String> words = new ArrayList<>(ShellLine.words(line.substring(TYPED.length())));
-      words.replaceAll(
-          word ->
-              word.startsWith("tidemark.") ? cluster.directory().resolve(word).toString() : word);
+      words.replaceAll(word ->
+          word.startsWith("tidemark.") ? cluster.directory().resolve(word).toString() : word);
       if (words.getFirst().equals("bench")) {
         words.addAll(List.of("--duration", "1", "--warm-up", "1"));
       }

@@ -179,18 +179,17 @@ final class RealCluster implements AutoCloseable {
     AtomicReference<RealNode> found = new AtomicReference<>();
     Awaitility.await("a leader")
         .atMost(PATIENCE)
-        .until(
-            () -> {
-              Set<String> names =
-                  nodes.stream()
-                      .filter(RealNode::isAlive)
-                      .map(node -> node.cluster().path("leader").asString(""))
-                      .collect(Collectors.toSet());
+        .until(() -> {
+          Set<String> names =
               nodes.stream()
-                  .filter(node -> names.equals(Set.of(node.name())) && node.isAlive())
-                  .forEach(found::set);
-              return found.get() != null;
-            });
+                  .filter(RealNode::isAlive)
+                  .map(node -> node.cluster().path("leader").asString(""))
+                  .collect(Collectors.toSet());
+          nodes.stream()
+              .filter(node -> names.equals(Set.of(node.name())) && node.isAlive())
+              .forEach(found::set);
+          return found.get() != null;
+        });
     return found.get();
   }
 

@@ -133,12 +133,11 @@ final class RedisIT {
       for (int i = 0; i < 3; i++) {
         int port = firstPort + i;
         pending.add(
-            threads.submit(
-                () -> {
-                  try (Jedis jedis = new Jedis("127.0.0.1", port, 30_000)) {
-                    return command.apply(jedis);
-                  }
-                }));
+            threads.submit(() -> {
+              try (Jedis jedis = new Jedis("127.0.0.1", port, 30_000)) {
+                return command.apply(jedis);
+              }
+            }));
       }
     }
     List<T> results = new ArrayList<>();

@@ -138,13 +138,12 @@ final class RedisTransactions {
       for (int i = 0; i < clients; i++) {
         int port = firstPort + i % nodes;
         results.add(
-            threads.submit(
-                () -> {
-                  midnight.await();
-                  try (Jedis jedis = new Jedis("127.0.0.1", port, 30_000)) {
-                    return createAndIncrement(jedis, "race:20261226");
-                  }
-                }));
+            threads.submit(() -> {
+              midnight.await();
+              try (Jedis jedis = new Jedis("127.0.0.1", port, 30_000)) {
+                return createAndIncrement(jedis, "race:20261226");
+              }
+            }));
       }
     }
     int winners = 0;

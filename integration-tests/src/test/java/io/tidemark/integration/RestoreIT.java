@@ -406,10 +406,9 @@ final class RestoreIT {
     }
     Awaitility.await()
         .atMost(RealCluster.PATIENCE.plusSeconds(60))
-        .until(
-            () ->
-                NEW.nodes().stream()
-                    .allMatch(node -> node.generate("{\"format\":\"snowflake\"}").ok()));
+        .until(() ->
+            NEW.nodes().stream()
+                .allMatch(node -> node.generate("{\"format\":\"snowflake\"}").ok()));
     NEW.put("snowflake53", AFTER.getOrDefault("snowflake53", ""));
     issueSnowflakes(NEW, IDS);
     issueOf(NEW, Map.of("snowflake53", ""), IDS);

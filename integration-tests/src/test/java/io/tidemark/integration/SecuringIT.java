@@ -77,15 +77,14 @@ final class SecuringIT {
     for (RealNode node : cluster.nodes()) {
       Awaitility.await("%s would no longer deny any request".formatted(node))
           .atMost(RealCluster.PATIENCE)
-          .until(
-              () -> {
-                long before = denials(node);
-                long served = load.served();
-                Awaitility.await()
-                    .atMost(RealCluster.PATIENCE)
-                    .until(() -> load.served() > served + 100);
-                return denials(node) == before;
-              });
+          .until(() -> {
+            long before = denials(node);
+            long served = load.served();
+            Awaitility.await()
+                .atMost(RealCluster.PATIENCE)
+                .until(() -> load.served() > served + 100);
+            return denials(node) == before;
+          });
     }
     run("access", "enable");
     for (RealNode node : cluster.nodes()) {
@@ -117,11 +116,10 @@ final class SecuringIT {
     // A restarted node connects with the new certificates, even to nodes that did not restart.
     long before = cluster.node(0).cluster().path("members").get(1).path("incarnation").asLong();
     cluster.node(1).process().terminate();
-    awaitMembers(
-        member ->
-            member.path("ready").asBoolean()
-                && (!member.path("name").asString().equals("n2")
-                    || member.path("incarnation").asLong() > before));
+    awaitMembers(member ->
+        member.path("ready").asBoolean()
+            && (!member.path("name").asString().equals("n2")
+                || member.path("incarnation").asLong() > before));
   }
 
   private Path folder() {
@@ -169,11 +167,10 @@ final class SecuringIT {
   private void awaitMembers(Predicate<JsonNode> condition) {
     Awaitility.await()
         .atMost(RealCluster.PATIENCE)
-        .untilAsserted(
-            () -> {
-              JsonNode members = cluster.node(0).cluster().path("members");
-              assertEquals(3, members.size());
-              members.forEach(member -> assertTrue(condition.test(member), member::toString));
-            });
+        .untilAsserted(() -> {
+          JsonNode members = cluster.node(0).cluster().path("members");
+          assertEquals(3, members.size());
+          members.forEach(member -> assertTrue(condition.test(member), member::toString));
+        });
   }
 }

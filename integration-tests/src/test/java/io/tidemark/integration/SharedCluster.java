@@ -74,11 +74,10 @@ final class SharedCluster implements BeforeAllCallback, BeforeEachCallback {
       Awaitility.await(node + " reaches all members")
           .atMost(RealCluster.PATIENCE)
           .pollDelay(Duration.ZERO)
-          .untilAsserted(
-              () ->
-                  assertEquals(
-                      Collections.nCopies(SIZE, "up"),
-                      node.cluster().path("members").findValuesAsString("state")));
+          .untilAsserted(() ->
+              assertEquals(
+                  Collections.nCopies(SIZE, "up"),
+                  node.cluster().path("members").findValuesAsString("state")));
     }
   }
 }

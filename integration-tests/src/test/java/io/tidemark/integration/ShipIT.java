@@ -103,10 +103,9 @@ final class ShipIT {
       change();
       Awaitility.await()
           .atMost(RealCluster.PATIENCE)
-          .untilAsserted(
-              () ->
-                  assertTrue(
-                      shipper.output().contains("Connection attempt timed out"), shipper::output));
+          .untilAsserted(() ->
+              assertTrue(
+                  shipper.output().contains("Connection attempt timed out"), shipper::output));
       cable.plugIn();
       awaitShipped(database);
       shipper.kill();

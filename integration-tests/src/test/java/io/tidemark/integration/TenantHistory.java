@@ -47,13 +47,12 @@ final class TenantHistory {
       assertEquals("tenant_suspended", generate(node, tenant, "second").code());
       post(node, "/v1/transactions/open/commit?tenant=" + tenant);
     }
-    numbersOfDeleted.forEach(
-        (tenant, number) -> {
-          post(node, "/v1/tenants/%s/undelete".formatted(tenant));
-          ok(node.put(invoices(tenant), RULE));
-          assertEquals(number, storedNumber(node, tenant));
-          assertNotEquals(number, ok(generate(node, tenant, "second")).required("id").asString());
-        });
+    numbersOfDeleted.forEach((tenant, number) -> {
+      post(node, "/v1/tenants/%s/undelete".formatted(tenant));
+      ok(node.put(invoices(tenant), RULE));
+      assertEquals(number, storedNumber(node, tenant));
+      assertNotEquals(number, ok(generate(node, tenant, "second")).required("id").asString());
+    });
   }
 
   private static String create(RealNode node, String tenant) {

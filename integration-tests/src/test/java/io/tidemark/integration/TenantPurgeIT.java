@@ -145,14 +145,13 @@ final class TenantPurgeIT {
 
       changeState("suspend", "suspended");
       post("/v1/transactions/open/commit", leaving, "{}");
-      connections.forEach(
-          (node, redis) -> {
-            assertRefused(node, redis);
-            assertEquals(issued, ids(idempotentRequests(node, "early")), node.name());
-            ok(node.call("PUT", "/v1/transactions/open", leaving, TRANSACTION));
-            ok(node.call("GET", "/v1/namespaces/invoices/documents", leaving, null));
-            ok(node.call("POST", "/generate", other, "{}"));
-          });
+      connections.forEach((node, redis) -> {
+        assertRefused(node, redis);
+        assertEquals(issued, ids(idempotentRequests(node, "early")), node.name());
+        ok(node.call("PUT", "/v1/transactions/open", leaving, TRANSACTION));
+        ok(node.call("GET", "/v1/namespaces/invoices/documents", leaving, null));
+        ok(node.call("POST", "/generate", other, "{}"));
+      });
 
       changeState("resume", "active");
       for (RealNode node : cluster.everyone()) {

@@ -53,9 +53,8 @@ final class TextFields {
         }
       }
     }
-    walk.fields.removeIf(
-        field ->
-            EXEMPT.contains(field) || EXEMPT.contains(field.substring(field.lastIndexOf('.') + 1)));
+    walk.fields.removeIf(field ->
+        EXEMPT.contains(field) || EXEMPT.contains(field.substring(field.lastIndexOf('.') + 1)));
     return walk.fields;
   }
 

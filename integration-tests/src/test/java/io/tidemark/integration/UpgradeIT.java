@@ -315,14 +315,12 @@ final class UpgradeIT {
     Awaitility.await("every member has migrated")
         .atMost(RealCluster.PATIENCE)
         .pollInterval(Duration.ofMillis(500))
-        .untilAsserted(
-            () -> {
-              JsonNode status = ok(node.get(UPGRADE));
-              assertFalse(status.path("rollback_possible").asBoolean());
-              status
-                  .path("members")
-                  .forEach(
-                      member -> assertTrue(member.path("migrated").asBoolean(), status::toString));
-            });
+        .untilAsserted(() -> {
+          JsonNode status = ok(node.get(UPGRADE));
+          assertFalse(status.path("rollback_possible").asBoolean());
+          status
+              .path("members")
+              .forEach(member -> assertTrue(member.path("migrated").asBoolean(), status::toString));
+        });
   }
 }

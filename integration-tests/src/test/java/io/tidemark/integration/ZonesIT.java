@@ -21,11 +21,9 @@ final class ZonesIT {
   void leadershipReturnsToThePreferredZoneAfterARestart() {
     cluster
         .nodes()
-        .forEach(
-            node ->
-                node.flags()
-                    .addAll(
-                        List.of("--zone", "z-" + node.name(), "--preferred-leader-zone", "z-n3")));
+        .forEach(node ->
+            node.flags()
+                .addAll(List.of("--zone", "z-" + node.name(), "--preferred-leader-zone", "z-n3")));
     cluster.startAll();
     cluster.awaitAllReady();
     cluster.awaitAllConnected();

@@ -39,12 +39,11 @@ final class ChangeLog {
   /** Logs the outcome of a command if it is an administrative change; most are not. */
   void applied(Envelope envelope, Outcome outcome) {
     text(envelope, outcome)
-        .ifPresent(
-            change -> {
-              try (var _ = MDC.putCloseable(REQUEST_ID, envelope.requestId())) {
-                LOG.info("{}{}", change, by(envelope.principal()));
-              }
-            });
+        .ifPresent(change -> {
+          try (var _ = MDC.putCloseable(REQUEST_ID, envelope.requestId())) {
+            LOG.info("{}{}", change, by(envelope.principal()));
+          }
+        });
   }
 
   /**
@@ -111,15 +110,14 @@ final class ChangeLog {
   private static Optional<String> text(Envelope envelope, LineOutcome.HighWaterMarkRaised raised) {
     // A series is left out, because it may identify a customer.
     return Optional.ofNullable(MovedMark.of(envelope.command()))
-        .map(
-            line ->
-                "the high-water mark of %s%s%s was raised from %d to %d"
-                    .formatted(
-                        line.series().isEmpty() ? "" : "a series of ",
-                        named(envelope.tenant(), line.namespace()),
-                        line.label().equals(PeriodLabel.NONE) ? "" : " in period " + line.label(),
-                        raised.from(),
-                        raised.to()));
+        .map(line ->
+            "the high-water mark of %s%s%s was raised from %d to %d"
+                .formatted(
+                    line.series().isEmpty() ? "" : "a series of ",
+                    named(envelope.tenant(), line.namespace()),
+                    line.label().equals(PeriodLabel.NONE) ? "" : " in period " + line.label(),
+                    raised.from(),
+                    raised.to()));
   }
 
   private static String named(TenantId tenant, NamespaceName name) {

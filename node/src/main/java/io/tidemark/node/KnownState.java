@@ -20,10 +20,9 @@ record KnownState(StateReader state) implements AppliedState {
 
   @Override
   public long highWaterMark(LineKey key) {
-    return state.read(
-        view -> {
-          LineRecord line = view.table(LineRecord.TABLE).get(key);
-          return line == null ? 0 : line.highWaterMark();
-        });
+    return state.read(view -> {
+      LineRecord line = view.table(LineRecord.TABLE).get(key);
+      return line == null ? 0 : line.highWaterMark();
+    });
   }
 }

@@ -118,11 +118,10 @@ public final class Node implements NodeServices {
   private volatile @Nullable DrainService drainService;
 
   private final Admission authorizer =
-      new StartupAuthorizer(
-          () -> {
-            Serving open = servingIfInitialized();
-            return open == null ? null : open.authorizer();
-          });
+      new StartupAuthorizer(() -> {
+        Serving open = servingIfInitialized();
+        return open == null ? null : open.authorizer();
+      });
 
   /**
    * Creates a node without starting it.

@@ -175,13 +175,12 @@ public final class Serving implements IdIssuing {
   /** A shutdown closes what the steps use, so their failures mean nothing then. */
   private void haltOnFailure(CompletableFuture<Void> step) {
     var _ =
-        step.whenComplete(
-            (_, thrown) -> {
-              if (thrown != null && !draining && !scheduler.isShutdown()) {
-                faults.halt(
-                    new Fault(Fault.Cause.UNEXPECTED, "the node could not start serving", thrown));
-              }
-            });
+        step.whenComplete((_, thrown) -> {
+          if (thrown != null && !draining && !scheduler.isShutdown()) {
+            faults.halt(
+                new Fault(Fault.Cause.UNEXPECTED, "the node could not start serving", thrown));
+          }
+        });
   }
 
   /** Returns why this node can't issue IDs, or an empty string if it can. */

@@ -16,12 +16,11 @@ final class ServingTest {
     MeterRegistry registry = new SimpleMeterRegistry();
     registry
         .config()
-        .onMeterAdded(
-            meter -> {
-              if (meter.getId().getName().equals("tidemark.time.held")) {
-                throw bug;
-              }
-            });
+        .onMeterAdded(meter -> {
+          if (meter.getId().getName().equals("tidemark.time.held")) {
+            throw bug;
+          }
+        });
 
     Exception halt = assertThrows(IllegalStateException.class, () -> new InMemoryNode(registry));
 

@@ -52,12 +52,11 @@ final class HeapRelease {
       ScheduledExecutorService timer =
           Executors.newSingleThreadScheduledExecutor(
               Thread.ofPlatform().daemon().name("tidemark-memory").factory());
-      timer.execute(
-          () -> {
-            HotSpotDiagnosticMXBean jvm =
-                ManagementFactory.getPlatformMXBean(HotSpotDiagnosticMXBean.class);
-            keepLittleHeapFree(name -> jvm.getVMOption(name).getOrigin(), jvm::setVMOption);
-          });
+      timer.execute(() -> {
+        HotSpotDiagnosticMXBean jvm =
+            ManagementFactory.getPlatformMXBean(HotSpotDiagnosticMXBean.class);
+        keepLittleHeapFree(name -> jvm.getVMOption(name).getOrigin(), jvm::setVMOption);
+      });
       var _ =
           timer.scheduleWithFixedDelay(
               release::poll, POLL_MILLIS, POLL_MILLIS, TimeUnit.MILLISECONDS);

@@ -58,11 +58,10 @@ final class ServerCommand implements Callable<Integer> {
     return container.stream()
         .map(usage -> usage.limitBytes() >> 20)
         .filter(mebibytes -> mebibytes < CONTAINER_MIB_MIN)
-        .map(
-            mebibytes ->
-                ("the container's memory limit is %d MiB, so the node may refuse large"
-                        + " uploads or be killed under load; raise it to at least %d MiB")
-                    .formatted(mebibytes, CONTAINER_MIB_MIN))
+        .map(mebibytes ->
+            ("the container's memory limit is %d MiB, so the node may refuse large"
+                    + " uploads or be killed under load; raise it to at least %d MiB")
+                .formatted(mebibytes, CONTAINER_MIB_MIN))
         .toList();
   }
 

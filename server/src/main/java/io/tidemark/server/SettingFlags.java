@@ -76,13 +76,12 @@ public final class SettingFlags {
   /** Returns the flags that were given, by their paths in the configuration file. */
   private Map<String, String> given() {
     Map<String, String> flags = new LinkedHashMap<>();
-    optionByPath.forEach(
-        (path, option) -> {
-          String value = option.getValue();
-          if (value != null) {
-            flags.put(path, value);
-          }
-        });
+    optionByPath.forEach((path, option) -> {
+      String value = option.getValue();
+      if (value != null) {
+        flags.put(path, value);
+      }
+    });
     limits.forEach((name, value) -> flags.put(Setting.LIMITS + "." + name, value));
     return flags;
   }

@@ -19,11 +19,10 @@ final class StdinWatch {
     Thread.ofPlatform()
         .daemon()
         .name("tidemark-stdin-watch")
-        .start(
-            () -> {
-              awaitEnd(stdin);
-              onEnd.run();
-            });
+        .start(() -> {
+          awaitEnd(stdin);
+          onEnd.run();
+        });
   }
 
   private static void awaitEnd(InputStream stdin) {

@@ -101,12 +101,11 @@ final class StandardOutputTest {
       AtomicInteger printed = new AtomicInteger();
       Thread writer =
           Thread.ofPlatform()
-              .start(
-                  () -> {
-                    for (; printed.get() < LINES; printed.incrementAndGet()) {
-                      stream.println(" ".repeat(4_000) + printed);
-                    }
-                  });
+              .start(() -> {
+                for (; printed.get() < LINES; printed.incrementAndGet()) {
+                  stream.println(" ".repeat(4_000) + printed);
+                }
+              });
       int seen;
       do {
         seen = printed.get();

@@ -73,10 +73,8 @@ public record Grants(List<Grant> list) {
 
   private boolean covers(Grant other) {
     return other.role().permissions().stream()
-        .allMatch(
-            permission ->
-                other.namespaces().stream()
-                    .allMatch(
-                        wanted -> list.stream().anyMatch(own -> own.allows(permission, wanted))));
+        .allMatch(permission ->
+            other.namespaces().stream()
+                .allMatch(wanted -> list.stream().anyMatch(own -> own.allows(permission, wanted))));
   }
 }

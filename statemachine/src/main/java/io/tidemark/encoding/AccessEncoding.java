@@ -51,89 +51,77 @@ final class AccessEncoding {
   private static final Codec<SecretHash> SECRET = TEXT.map(SecretHash::new, SecretHash::hex);
 
   private static final Codec<Grant> GRANT =
-      tuple(
-          f ->
-              new Grant(
-                  f.field(EnumEncoding.ROLE, Grant::role), f.list(PATTERN, Grant::namespaces)));
+      tuple(f ->
+          new Grant(f.field(EnumEncoding.ROLE, Grant::role), f.list(PATTERN, Grant::namespaces)));
 
   static final Codec<Grants> GRANTS = GRANT.list().map(Grants::new, Grants::list);
 
   private static final Codec<TenantLimits> LIMITS =
-      array(
-          f ->
-              new TenantLimits(
-                  f.number(TenantLimits::idsPerSecond),
-                  f.number(TenantLimits::idsPerDay),
-                  f.number(TenantLimits::namespaces)));
+      array(f ->
+          new TenantLimits(
+              f.number(TenantLimits::idsPerSecond),
+              f.number(TenantLimits::idsPerDay),
+              f.number(TenantLimits::namespaces)));
 
   private static final Codec<Kept> KEPT_LIMITS =
-      array(
-          f ->
-              new Kept(
-                  f.flag(Kept::idsPerSecond), f.flag(Kept::idsPerDay), f.flag(Kept::namespaces)));
+      array(f ->
+          new Kept(f.flag(Kept::idsPerSecond), f.flag(Kept::idsPerDay), f.flag(Kept::namespaces)));
 
   private static final Codec<AccessRecord> ACCESS_RECORD =
-      versioned(
-          f ->
-              new AccessRecord(
-                  f.field(EnumEncoding.ACCESS, AccessRecord::mode),
-                  f.number(AccessRecord::generation),
-                  f.list(KEY_ID, AccessRecord::roots)));
+      versioned(f ->
+          new AccessRecord(
+              f.field(EnumEncoding.ACCESS, AccessRecord::mode),
+              f.number(AccessRecord::generation),
+              f.list(KEY_ID, AccessRecord::roots)));
 
   private static final Codec<Terms> TERMS =
-      inline(
-          f ->
-              new Terms(
-                  f.text(Terms::description),
-                  f.field(GRANTS, Terms::grants),
-                  f.list(TEXT, Terms::networks),
-                  f.number(Terms::idsPerSecond)));
+      inline(f ->
+          new Terms(
+              f.text(Terms::description),
+              f.field(GRANTS, Terms::grants),
+              f.list(TEXT, Terms::networks),
+              f.number(Terms::idsPerSecond)));
 
   private static final Codec<Secrets> SECRETS =
-      inline(
-          f ->
-              new Secrets(
-                  f.field(SECRET, Secrets::current),
-                  f.nullable(SECRET, Secrets::former),
-                  f.number(Secrets::formerEndMillis)));
+      inline(f ->
+          new Secrets(
+              f.field(SECRET, Secrets::current),
+              f.nullable(SECRET, Secrets::former),
+              f.number(Secrets::formerEndMillis)));
 
   private static final Codec<Lifetime> LIFETIME =
-      inline(
-          f ->
-              new Lifetime(
-                  f.number(Lifetime::createdMillis),
-                  f.text(Lifetime::createdBy),
-                  f.number(Lifetime::endMillis)));
+      inline(f ->
+          new Lifetime(
+              f.number(Lifetime::createdMillis),
+              f.text(Lifetime::createdBy),
+              f.number(Lifetime::endMillis)));
 
   private static final Codec<ApiKeyRecord> KEY_RECORD =
-      versioned(
-          f ->
-              new ApiKeyRecord(
-                  f.field(KEY_ID, ApiKeyRecord::id),
-                  f.field(TENANT, ApiKeyRecord::tenant),
-                  f.field(TERMS, ApiKeyRecord::terms),
-                  f.field(SECRETS, ApiKeyRecord::secrets),
-                  f.field(LIFETIME, ApiKeyRecord::lifetime),
-                  f.number(ApiKeyRecord::usedMillis),
-                  f.field(PROPOSAL, ApiKeyRecord::lastChange)));
+      versioned(f ->
+          new ApiKeyRecord(
+              f.field(KEY_ID, ApiKeyRecord::id),
+              f.field(TENANT, ApiKeyRecord::tenant),
+              f.field(TERMS, ApiKeyRecord::terms),
+              f.field(SECRETS, ApiKeyRecord::secrets),
+              f.field(LIFETIME, ApiKeyRecord::lifetime),
+              f.number(ApiKeyRecord::usedMillis),
+              f.field(PROPOSAL, ApiKeyRecord::lastChange)));
 
   private static final Codec<Predecessor> PREDECESSOR =
-      array(
-          f ->
-              new Predecessor(f.number(Predecessor::nextEvent), f.number(Predecessor::generation)));
+      array(f ->
+          new Predecessor(f.number(Predecessor::nextEvent), f.number(Predecessor::generation)));
 
   static final Codec<TenantRecord> TENANT_RECORD =
-      versioned(
-          f ->
-              new TenantRecord(
-                  f.field(TENANT, TenantRecord::name),
-                  f.field(LIMITS, TenantRecord::limits),
-                  f.number(TenantRecord::keys),
-                  f.number(TenantRecord::createdMillis),
-                  f.number(TenantRecord::day),
-                  f.number(TenantRecord::taken),
-                  f.optional(Codec.FLAG, TenantRecord::suspended, false),
-                  f.optional(PREDECESSOR, TenantRecord::predecessor, Predecessor.NONE)));
+      versioned(f ->
+          new TenantRecord(
+              f.field(TENANT, TenantRecord::name),
+              f.field(LIMITS, TenantRecord::limits),
+              f.number(TenantRecord::keys),
+              f.number(TenantRecord::createdMillis),
+              f.number(TenantRecord::day),
+              f.number(TenantRecord::taken),
+              f.optional(Codec.FLAG, TenantRecord::suspended, false),
+              f.optional(PREDECESSOR, TenantRecord::predecessor, Predecessor.NONE)));
 
   static final TableEncoding<OneRow, AccessRecord> ACCESS =
       new TableEncoding<>(AccessRecord.TABLE, RowKeys.ONE_ROW, ACCESS_RECORD);

@@ -32,31 +32,27 @@ final class ArchiveEncoding {
       array(f -> new Writer(f.number(Writer::token), f.number(Writer::lastIndex)));
 
   private static final Codec<ArchiveChain> CHAIN =
-      array(
-          f ->
-              new ArchiveChain(
-                  f.number(ArchiveChain::fence),
-                  f.number(ArchiveChain::lastSegment),
-                  f.list(WRITER, ArchiveChain::writers),
-                  f.optional(Codec.TEXT.list(), ArchiveChain::locations, List.of())));
+      array(f ->
+          new ArchiveChain(
+              f.number(ArchiveChain::fence),
+              f.number(ArchiveChain::lastSegment),
+              f.list(WRITER, ArchiveChain::writers),
+              f.optional(Codec.TEXT.list(), ArchiveChain::locations, List.of())));
 
   private static final Codec<ArchiveConflict> CONFLICT =
-      array(
-          f ->
-              new ArchiveConflict(
-                  f.flag(ArchiveConflict::fenced), f.number(ArchiveConflict::segment)));
+      array(f ->
+          new ArchiveConflict(f.flag(ArchiveConflict::fenced), f.number(ArchiveConflict::segment)));
 
   private static final Codec<ArchiveRecord> RECORD =
-      versioned(
-          f ->
-              new ArchiveRecord(
-                  f.text(ArchiveRecord::id),
-                  f.field(ARCHIVE_MODE, ArchiveRecord::mode),
-                  f.nullable(PENDING, ArchiveRecord::pending),
-                  f.flag(ArchiveRecord::forced),
-                  f.field(CHAIN, ArchiveRecord::chain),
-                  f.nullable(CONFLICT, ArchiveRecord::conflict),
-                  f.field(RESTORE_MARK, ArchiveRecord::restoreMark)));
+      versioned(f ->
+          new ArchiveRecord(
+              f.text(ArchiveRecord::id),
+              f.field(ARCHIVE_MODE, ArchiveRecord::mode),
+              f.nullable(PENDING, ArchiveRecord::pending),
+              f.flag(ArchiveRecord::forced),
+              f.field(CHAIN, ArchiveRecord::chain),
+              f.nullable(CONFLICT, ArchiveRecord::conflict),
+              f.field(RESTORE_MARK, ArchiveRecord::restoreMark)));
 
   static final TableEncoding<OneRow, ArchiveRecord> ARCHIVE =
       new TableEncoding<>(ArchiveRecord.TABLE, RowKeys.ONE_ROW, RECORD);

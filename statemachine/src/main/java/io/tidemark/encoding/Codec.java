@@ -47,11 +47,10 @@ record Codec<T>(BiConsumer<CborWriter, T> writer, Function<CborReader, T> reader
 
   /** {@code [1, field, ...]}: an {@link #array} in its first format version. */
   static <T> Codec<T> versioned(Fields.Declaration<T> declaration) {
-    return array(
-        f -> {
-          f.version(1, _ -> 1);
-          return declaration.construct(f);
-        });
+    return array(f -> {
+      f.version(1, _ -> 1);
+      return declaration.construct(f);
+    });
   }
 
   /** Alternating keys and values, in the keys' natural order regardless of the map's own. */
@@ -61,11 +60,10 @@ record Codec<T>(BiConsumer<CborWriter, T> writer, Function<CborReader, T> reader
             (out, map) -> {
               Map<K, V> sorted =
                   map.comparator() == null ? map : new TreeMap<>(Collections.unmodifiableMap(map));
-              sorted.forEach(
-                  (key, value) -> {
-                    keys.write(out, key);
-                    values.write(out, value);
-                  });
+              sorted.forEach((key, value) -> {
+                keys.write(out, key);
+                values.write(out, value);
+              });
             },
             in -> {
               SortedMap<K, V> map = new TreeMap<>();

@@ -42,46 +42,42 @@ final class CompensationEncoding {
       TEXT.map(WebhookSecret::new, WebhookSecret::text);
 
   private static final Codec<CompensationKey> STEP =
-      inline(
-          f ->
-              new CompensationKey(
-                  f.field(TENANT, CompensationKey::tenant),
-                  f.text(CompensationKey::saga),
-                  f.integer(CompensationKey::step)));
+      inline(f ->
+          new CompensationKey(
+              f.field(TENANT, CompensationKey::tenant),
+              f.text(CompensationKey::saga),
+              f.integer(CompensationKey::step)));
 
   private static final Codec<CallSchedule> SCHEDULE =
-      inline(
-          f ->
-              new CallSchedule(
-                  f.integer(CallSchedule::attempts),
-                  f.integer(CallSchedule::attemptsBeforeRetry),
-                  f.flag(CallSchedule::underway),
-                  f.number(CallSchedule::dueMillis)));
+      inline(f ->
+          new CallSchedule(
+              f.integer(CallSchedule::attempts),
+              f.integer(CallSchedule::attemptsBeforeRetry),
+              f.flag(CallSchedule::underway),
+              f.number(CallSchedule::dueMillis)));
 
   private static final Codec<CallResult> RESULT =
       inline(f -> new CallResult(f.integer(CallResult::status), f.text(CallResult::detail)));
 
   private static final Codec<CompensationRecord> COMPENSATION =
-      versioned(
-          f ->
-              new CompensationRecord(
-                  f.text(CompensationRecord::transaction),
-                  f.field(CALL, CompensationRecord::call),
-                  f.field(EnumEncoding.COMPENSATION, CompensationRecord::state),
-                  f.field(SCHEDULE, CompensationRecord::schedule),
-                  f.field(RESULT, CompensationRecord::result),
-                  f.number(CompensationRecord::changedMillis),
-                  f.text(CompensationRecord::by)));
+      versioned(f ->
+          new CompensationRecord(
+              f.text(CompensationRecord::transaction),
+              f.field(CALL, CompensationRecord::call),
+              f.field(EnumEncoding.COMPENSATION, CompensationRecord::state),
+              f.field(SCHEDULE, CompensationRecord::schedule),
+              f.field(RESULT, CompensationRecord::result),
+              f.number(CompensationRecord::changedMillis),
+              f.text(CompensationRecord::by)));
 
   private static final Codec<DestinationRecord> DESTINATION =
-      versioned(
-          f ->
-              new DestinationRecord(
-                  f.text(DestinationRecord::url),
-                  f.field(SECRET, DestinationRecord::secret),
-                  f.nullable(SECRET, DestinationRecord::former),
-                  f.number(DestinationRecord::formerEndMillis),
-                  f.number(DestinationRecord::changedMillis)));
+      versioned(f ->
+          new DestinationRecord(
+              f.text(DestinationRecord::url),
+              f.field(SECRET, DestinationRecord::secret),
+              f.nullable(SECRET, DestinationRecord::former),
+              f.number(DestinationRecord::formerEndMillis),
+              f.number(DestinationRecord::changedMillis)));
 
   static final TableEncoding<CompensationKey, CompensationRecord> COMPENSATIONS =
       new TableEncoding<>(CompensationRecord.TABLE, RowKeys.COMPENSATION, COMPENSATION);

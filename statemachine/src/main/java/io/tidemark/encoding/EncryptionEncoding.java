@@ -20,19 +20,16 @@ final class EncryptionEncoding {
   private static final Codec<Integer> SPACES = TEXT.map(String::length, " "::repeat);
 
   private static final Codec<WrappedKey> WRAPPED_KEY =
-      array(
-          f ->
-              new WrappedKey(
-                  f.text(WrappedKey::masterKeyId),
-                  f.text(WrappedKey::dataKeyId),
-                  f.text(WrappedKey::ciphertext)));
+      array(f ->
+          new WrappedKey(
+              f.text(WrappedKey::masterKeyId),
+              f.text(WrappedKey::dataKeyId),
+              f.text(WrappedKey::ciphertext)));
 
   private static final Codec<EncryptionRecord> RECORD =
-      versioned(
-          f ->
-              new EncryptionRecord(
-                  f.number(EncryptionRecord::generation),
-                  f.field(WRAPPED_KEY, EncryptionRecord::key)));
+      versioned(f ->
+          new EncryptionRecord(
+              f.number(EncryptionRecord::generation), f.field(WRAPPED_KEY, EncryptionRecord::key)));
 
   static final TableEncoding<OneRow, EncryptionRecord> ENCRYPTION =
       new TableEncoding<>(EncryptionRecord.TABLE, RowKeys.ONE_ROW, RECORD);

@@ -36,31 +36,29 @@ public final class EntryEncoding {
   public static final int ENTRY_BYTES_MAX = 4 << 20;
 
   private static final Codec<Envelope> ENVELOPE =
-      array(
-          f ->
-              new Envelope(
-                  f.field(NODE, Envelope::proposer),
-                  f.field(INCARNATION, Envelope::incarnation),
-                  f.number(Envelope::clockMillis),
-                  f.number(Envelope::nonce),
-                  f.field(TENANT, Envelope::tenant),
-                  f.text(Envelope::principal),
-                  f.text(Envelope::requestId),
-                  f.integer(Envelope::featureLevel),
-                  f.field(CommandEncoding.COMMAND, Envelope::command)));
+      array(f ->
+          new Envelope(
+              f.field(NODE, Envelope::proposer),
+              f.field(INCARNATION, Envelope::incarnation),
+              f.number(Envelope::clockMillis),
+              f.number(Envelope::nonce),
+              f.field(TENANT, Envelope::tenant),
+              f.text(Envelope::principal),
+              f.text(Envelope::requestId),
+              f.integer(Envelope::featureLevel),
+              f.field(CommandEncoding.COMMAND, Envelope::command)));
 
   private static final Codec<Map<NodeName, Long>> VOTER_CLOCKS =
       CLOCKS.map(Map::copyOf, TreeMap::new);
 
   private static final Codec<Entry> ENTRY =
-      array(
-          f -> {
-            f.version(VERSION, entry -> finishesUpgrade(entry) ? VERSION : ORDINARY_VERSION);
-            return new Entry(
-                f.list(ENVELOPE, Entry::envelopes),
-                f.optional(VOTER_CLOCKS, Entry::clockMillis, Map.of()),
-                f.optional(Codec.NUMBER, Entry::leadMillis, 0L));
-          });
+      array(f -> {
+        f.version(VERSION, entry -> finishesUpgrade(entry) ? VERSION : ORDINARY_VERSION);
+        return new Entry(
+            f.list(ENVELOPE, Entry::envelopes),
+            f.optional(VOTER_CLOCKS, Entry::clockMillis, Map.of()),
+            f.optional(Codec.NUMBER, Entry::leadMillis, 0L));
+      });
 
   private EntryEncoding() {}
 

@@ -25,62 +25,57 @@ import io.tidemark.core.state.OneRow;
 final class EventEncoding {
 
   private static final Codec<DeniedRequests> DENIED =
-      array(
-          f ->
-              new DeniedRequests(
-                  f.field(TENANT, DeniedRequests::tenant),
-                  f.text(DeniedRequests::principal),
-                  f.text(DeniedRequests::permission),
-                  f.text(DeniedRequests::namespace),
-                  f.number(DeniedRequests::count)));
+      array(f ->
+          new DeniedRequests(
+              f.field(TENANT, DeniedRequests::tenant),
+              f.text(DeniedRequests::principal),
+              f.text(DeniedRequests::permission),
+              f.text(DeniedRequests::namespace),
+              f.number(DeniedRequests::count)));
 
   static final TableEncoding<Long, EventRecord> EVENTS =
       new TableEncoding<>(
           EventRecord.TABLE,
           RowKeys.CLUSTER_NUMBER,
-          versioned(
-              f ->
-                  new EventRecord(
-                      f.field(TENANT, EventRecord::tenant),
-                      f.number(EventRecord::timeMillis),
-                      f.text(EventRecord::line))));
+          versioned(f ->
+              new EventRecord(
+                  f.field(TENANT, EventRecord::tenant),
+                  f.number(EventRecord::timeMillis),
+                  f.text(EventRecord::line))));
 
   static final TableEncoding<OneRow, EventHead> HEAD =
       new TableEncoding<>(
           EventHead.TABLE,
           RowKeys.ONE_ROW,
-          versioned(
-              f ->
-                  new EventHead(
-                      f.number(EventHead::next),
-                      f.text(EventHead::hash),
-                      f.number(EventHead::first),
-                      f.number(EventHead::firstMillis),
-                      f.number(EventHead::characters),
-                      f.number(EventHead::timeMillis))));
+          versioned(f ->
+              new EventHead(
+                  f.number(EventHead::next),
+                  f.text(EventHead::hash),
+                  f.number(EventHead::first),
+                  f.number(EventHead::firstMillis),
+                  f.number(EventHead::characters),
+                  f.number(EventHead::timeMillis))));
 
   static final TableEncoding<ReservedKey, ReservedRecord> RESERVED =
       new TableEncoding<>(
           ReservedRecord.TABLE,
           RowKeys.RESERVED,
-          versioned(
-              f ->
-                  new ReservedRecord(
-                      f.field(NAME, ReservedRecord::namespace),
-                      f.number(ReservedRecord::first),
-                      f.number(ReservedRecord::last),
-                      f.number(ReservedRecord::count),
-                      f.optional(TEXT, ReservedRecord::series, ""))));
+          versioned(f ->
+              new ReservedRecord(
+                  f.field(NAME, ReservedRecord::namespace),
+                  f.number(ReservedRecord::first),
+                  f.number(ReservedRecord::last),
+                  f.number(ReservedRecord::count),
+                  f.optional(TEXT, ReservedRecord::series, ""))));
 
   static final TableEncoding<String, PersonRecord> PERSONS =
       new TableEncoding<>(
           PersonRecord.TABLE,
           RowKeys.CLUSTER_NAME,
-          versioned(
-              f ->
-                  new PersonRecord(
-                      f.text(PersonRecord::principal),
-                      f.ifPresent(ValueEncoding.TENANT, PersonRecord::tenant))));
+          versioned(f ->
+              new PersonRecord(
+                  f.text(PersonRecord::principal),
+                  f.ifPresent(ValueEncoding.TENANT, PersonRecord::tenant))));
 
   private EventEncoding() {}
 

@@ -44,70 +44,63 @@ import java.util.List;
 final class IdempotencyEncoding {
 
   private static final Codec<IdempotencyRecordKey> REQUEST =
-      inline(
-          f ->
-              new IdempotencyRecordKey(
-                  f.field(TENANT, IdempotencyRecordKey::tenant),
-                  f.field(HASH, IdempotencyRecordKey::request)));
+      inline(f ->
+          new IdempotencyRecordKey(
+              f.field(TENANT, IdempotencyRecordKey::tenant),
+              f.field(HASH, IdempotencyRecordKey::request)));
 
   private static final Codec<IdempotencyBatch.Item> ITEM =
-      array(
-          f ->
-              new IdempotencyBatch.Item(
-                  f.field(REQUEST, IdempotencyBatch.Item::key),
-                  f.field(HASH, IdempotencyBatch.Item::fingerprint),
-                  f.field(OutcomeEncoding.OUTCOME, IdempotencyBatch.Item::outcome)));
+      array(f ->
+          new IdempotencyBatch.Item(
+              f.field(REQUEST, IdempotencyBatch.Item::key),
+              f.field(HASH, IdempotencyBatch.Item::fingerprint),
+              f.field(OutcomeEncoding.OUTCOME, IdempotencyBatch.Item::outcome)));
 
   private static final Codec<IdempotencyRecord> RECORD =
-      versioned(
-          f ->
-              new IdempotencyRecord(
-                  f.field(HASH, IdempotencyRecord::fingerprint),
-                  f.number(IdempotencyRecord::endMillis),
-                  f.number(IdempotencyRecord::epoch),
-                  f.field(OutcomeEncoding.OUTCOME, IdempotencyRecord::outcome)));
+      versioned(f ->
+          new IdempotencyRecord(
+              f.field(HASH, IdempotencyRecord::fingerprint),
+              f.number(IdempotencyRecord::endMillis),
+              f.number(IdempotencyRecord::epoch),
+              f.field(OutcomeEncoding.OUTCOME, IdempotencyRecord::outcome)));
 
   private static final Codec<Cancellation> CANCELLATION =
-      inline(
-          f ->
-              new Cancellation(
-                  f.number(Cancellation::millis),
-                  f.text(Cancellation::by),
-                  f.optional(Codec.FLAG, Cancellation::confirmed, false)));
+      inline(f ->
+          new Cancellation(
+              f.number(Cancellation::millis),
+              f.text(Cancellation::by),
+              f.optional(Codec.FLAG, Cancellation::confirmed, false)));
 
   private static final Codec<RegisterEntry> ENTRY =
-      array(
-          f ->
-              new RegisterEntry(
-                  f.integer(RegisterEntry::count),
-                  f.text(RegisterEntry::id),
-                  f.text(RegisterEntry::transaction),
-                  f.text(RegisterEntry::by),
-                  f.number(RegisterEntry::serial),
-                  f.nullable(TEXT, RegisterEntry::cancelReason),
-                  f.ifPresent(CANCELLATION, RegisterEntry::cancellation)));
+      array(f ->
+          new RegisterEntry(
+              f.integer(RegisterEntry::count),
+              f.text(RegisterEntry::id),
+              f.text(RegisterEntry::transaction),
+              f.text(RegisterEntry::by),
+              f.number(RegisterEntry::serial),
+              f.nullable(TEXT, RegisterEntry::cancelReason),
+              f.ifPresent(CANCELLATION, RegisterEntry::cancellation)));
 
   private static final Codec<RefRecord> REF =
-      versioned(
-          f ->
-              new RefRecord(
-                  f.text(RefRecord::ref),
-                  f.field(LABEL, RefRecord::label),
-                  f.field(WINDOW, RefRecord::period),
-                  f.number(RefRecord::value),
-                  f.number(RefRecord::boundMillis),
-                  f.number(RefRecord::epoch),
-                  f.optional(DETAILS, RefRecord::details, DocumentDetails.NONE),
-                  f.withPrevious(ENTRY, RefRecord::entry, RegisterEntry.NONE)));
+      versioned(f ->
+          new RefRecord(
+              f.text(RefRecord::ref),
+              f.field(LABEL, RefRecord::label),
+              f.field(WINDOW, RefRecord::period),
+              f.number(RefRecord::value),
+              f.number(RefRecord::boundMillis),
+              f.number(RefRecord::epoch),
+              f.optional(DETAILS, RefRecord::details, DocumentDetails.NONE),
+              f.withPrevious(ENTRY, RefRecord::entry, RegisterEntry.NONE)));
 
   static final TableEncoding<Long, IdempotencyBatch> IDEMPOTENCY_BATCHES =
       new TableEncoding<>(
           IdempotencyBatch.TABLE,
           RowKeys.CLUSTER_NUMBER,
-          versioned(
-              f ->
-                  new IdempotencyBatch(
-                      f.number(IdempotencyBatch::epoch), f.list(ITEM, IdempotencyBatch::items))));
+          versioned(f ->
+              new IdempotencyBatch(
+                  f.number(IdempotencyBatch::epoch), f.list(ITEM, IdempotencyBatch::items))));
 
   static final TableEncoding<OneRow, IdempotencyCount> IDEMPOTENCY_COUNT =
       new TableEncoding<>(

@@ -23,17 +23,16 @@ final class IssuerEncoding {
       new TableEncoding<>(
           IssuerRecord.TABLE,
           RowKeys.INCARNATION,
-          versioned(
-              f ->
-                  new IssuerRecord(
-                      f.field(NODE, IssuerRecord::name),
-                      f.text(IssuerRecord::processNonce),
-                      f.text(IssuerRecord::httpAddress),
-                      f.text(IssuerRecord::zone),
-                      f.text(IssuerRecord::version),
-                      f.number(IssuerRecord::epoch),
-                      f.number(IssuerRecord::registeredMillis),
-                      f.number(IssuerRecord::leaseEndMillis))));
+          versioned(f ->
+              new IssuerRecord(
+                  f.field(NODE, IssuerRecord::name),
+                  f.text(IssuerRecord::processNonce),
+                  f.text(IssuerRecord::httpAddress),
+                  f.text(IssuerRecord::zone),
+                  f.text(IssuerRecord::version),
+                  f.number(IssuerRecord::epoch),
+                  f.number(IssuerRecord::registeredMillis),
+                  f.number(IssuerRecord::leaseEndMillis))));
 
   static final TableEncoding<OneRow, RegistrationPace> PACE =
       new TableEncoding<>(

@@ -26,12 +26,11 @@ import io.tidemark.core.value.NamespaceKey;
 final class LeaseEncoding {
 
   private static final Codec<LeaseRecord> LEASE =
-      versioned(
-          f ->
-              new LeaseRecord(
-                  f.text(LeaseRecord::holder),
-                  f.number(LeaseRecord::token),
-                  f.number(LeaseRecord::endMillis)));
+      versioned(f ->
+          new LeaseRecord(
+              f.text(LeaseRecord::holder),
+              f.number(LeaseRecord::token),
+              f.number(LeaseRecord::endMillis)));
 
   static final TableEncoding<NamespaceKey, LeaseRecord> LEASES =
       new TableEncoding<>(LeaseRecord.TABLE, RowKeys.NAMESPACE, LEASE);
@@ -43,23 +42,21 @@ final class LeaseEncoding {
       new TableEncoding<>(
           PoolRecord.TABLE,
           RowKeys.NAMESPACE,
-          versioned(
-              f ->
-                  new PoolRecord(
-                      f.integer(PoolRecord::bits),
-                      f.integer(PoolRecord::used),
-                      f.ifPresent(WORKER_RANGE, PoolRecord::workers))));
+          versioned(f ->
+              new PoolRecord(
+                  f.integer(PoolRecord::bits),
+                  f.integer(PoolRecord::used),
+                  f.ifPresent(WORKER_RANGE, PoolRecord::workers))));
 
   static final TableEncoding<PoolNumberKey, PoolNumberRecord> NUMBERS =
       new TableEncoding<>(
           PoolNumberRecord.TABLE,
           RowKeys.POOL_NUMBER,
-          versioned(
-              f ->
-                  new PoolNumberRecord(
-                      f.text(PoolNumberRecord::holder),
-                      f.field(WINDOW, PoolNumberRecord::window),
-                      f.number(PoolNumberRecord::token))));
+          versioned(f ->
+              new PoolNumberRecord(
+                  f.text(PoolNumberRecord::holder),
+                  f.field(WINDOW, PoolNumberRecord::window),
+                  f.number(PoolNumberRecord::token))));
 
   private LeaseEncoding() {}
 

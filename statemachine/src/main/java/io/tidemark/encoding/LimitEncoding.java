@@ -13,12 +13,11 @@ import io.tidemark.core.state.OneRow;
 final class LimitEncoding {
 
   private static final Codec<HistoryLimits> RECORD =
-      versioned(
-          f ->
-              new HistoryLimits(
-                  f.number(HistoryLimits::documents),
-                  f.number(HistoryLimits::transactions),
-                  f.number(HistoryLimits::idempotencyRecords)));
+      versioned(f ->
+          new HistoryLimits(
+              f.number(HistoryLimits::documents),
+              f.number(HistoryLimits::transactions),
+              f.number(HistoryLimits::idempotencyRecords)));
 
   static final TableEncoding<OneRow, HistoryLimits> LIMITS =
       new TableEncoding<>(HistoryLimits.TABLE, RowKeys.ONE_ROW, RECORD);

@@ -55,56 +55,49 @@ public final class RecordEncoding {
   private static final int CLUSTER_VERSION = 2;
 
   private static final Codec<FormerRetention> FORMER_RETENTION =
-      array(
-          f ->
-              new FormerRetention(
-                  f.number(FormerRetention::millis), f.number(FormerRetention::untilMillis)));
+      array(f ->
+          new FormerRetention(
+              f.number(FormerRetention::millis), f.number(FormerRetention::untilMillis)));
 
   static final Codec<NamespaceRecord> NAMESPACE_RECORD = versioned(RecordEncoding::namespace);
 
   static final Codec<LineRecord> LINE_RECORD =
-      versioned(
-          f ->
-              new LineRecord(
-                  f.number(LineRecord::highWaterMark),
-                  f.number(LineRecord::reservedTotal),
-                  f.integer(LineRecord::rangesKept),
-                  f.number(LineRecord::raiseNonce),
-                  f.field(INCARNATION, LineRecord::raiseIncarnation),
-                  f.optional(WINDOW, LineRecord::period, TimeWindow.EMPTY),
-                  f.optional(TEXT, LineRecord::lastDay, "")));
+      versioned(f ->
+          new LineRecord(
+              f.number(LineRecord::highWaterMark),
+              f.number(LineRecord::reservedTotal),
+              f.integer(LineRecord::rangesKept),
+              f.number(LineRecord::raiseNonce),
+              f.field(INCARNATION, LineRecord::raiseIncarnation),
+              f.optional(WINDOW, LineRecord::period, TimeWindow.EMPTY),
+              f.optional(TEXT, LineRecord::lastDay, "")));
 
   static final Codec<RangeRecord> RANGE_RECORD =
-      versioned(
-          f ->
-              new RangeRecord(
-                  f.number(RangeRecord::end),
-                  f.field(INCARNATION, RangeRecord::incarnation),
-                  f.number(RangeRecord::reservedMillis),
-                  f.number(RangeRecord::sealedEnd)));
+      versioned(f ->
+          new RangeRecord(
+              f.number(RangeRecord::end),
+              f.field(INCARNATION, RangeRecord::incarnation),
+              f.number(RangeRecord::reservedMillis),
+              f.number(RangeRecord::sealedEnd)));
 
   static final Codec<IncarnationRecord> INCARNATION_RECORD =
-      versioned(
-          f ->
-              new IncarnationRecord(
-                  f.field(NODE, IncarnationRecord::node),
-                  f.number(IncarnationRecord::registeredMillis),
-                  f.text(IncarnationRecord::processNonce),
-                  f.field(WINDOW, IncarnationRecord::window),
-                  f.number(IncarnationRecord::windowNonce),
-                  f.has(row -> row.knownLevel() > 1)
-                      ? f.integer(IncarnationRecord::knownLevel)
-                      : 1));
+      versioned(f ->
+          new IncarnationRecord(
+              f.field(NODE, IncarnationRecord::node),
+              f.number(IncarnationRecord::registeredMillis),
+              f.text(IncarnationRecord::processNonce),
+              f.field(WINDOW, IncarnationRecord::window),
+              f.number(IncarnationRecord::windowNonce),
+              f.has(row -> row.knownLevel() > 1) ? f.integer(IncarnationRecord::knownLevel) : 1));
 
   static final Codec<WorkerRecord> WORKER_RECORD =
-      versioned(
-          f ->
-              new WorkerRecord(
-                  f.field(INCARNATION, WorkerRecord::owner),
-                  f.field(NODE, WorkerRecord::node),
-                  f.field(WINDOW, WorkerRecord::window),
-                  f.number(WorkerRecord::windowNonce),
-                  f.ifPresent(WORKER_RANGE, WorkerRecord::workers)));
+      versioned(f ->
+          new WorkerRecord(
+              f.field(INCARNATION, WorkerRecord::owner),
+              f.field(NODE, WorkerRecord::node),
+              f.field(WINDOW, WorkerRecord::window),
+              f.number(WorkerRecord::windowNonce),
+              f.ifPresent(WORKER_RANGE, WorkerRecord::workers)));
 
   private static final Codec<LogPosition> POSITION =
       tuple(f -> new LogPosition(f.number(LogPosition::term), f.number(LogPosition::index)));
@@ -227,13 +220,12 @@ public final class RecordEncoding {
   }
 
   private static Codec<Membership> members(SortedSet<NodeName> voters) {
-    return inline(
-        f ->
-            new Membership(
-                f.number(Membership::index),
-                voters,
-                f.field(NODES, Membership::listeners),
-                f.field(ADDRESSES, Membership::addresses)));
+    return inline(f ->
+        new Membership(
+            f.number(Membership::index),
+            voters,
+            f.field(NODES, Membership::listeners),
+            f.field(ADDRESSES, Membership::addresses)));
   }
 
   private static Codec<EpochFloor> floor(boolean exact) {

@@ -52,39 +52,35 @@ import io.tidemark.core.value.NamespaceKey;
 final class RegisterEncoding {
 
   private static final Codec<ForeignValue> FOREIGN =
-      array(
-          f ->
-              new ForeignValue(
-                  f.field(LABEL, ForeignValue::label),
-                  f.field(WINDOW, ForeignValue::period),
-                  f.number(ForeignValue::value),
-                  f.withPrevious(DETAILS, ForeignValue::details, DocumentDetails.NONE)));
+      array(f ->
+          new ForeignValue(
+              f.field(LABEL, ForeignValue::label),
+              f.field(WINDOW, ForeignValue::period),
+              f.number(ForeignValue::value),
+              f.withPrevious(DETAILS, ForeignValue::details, DocumentDetails.NONE)));
 
   private static final Codec<ImportRow> ROW =
-      array(
-          f ->
-              new ImportRow(
-                  f.field(FOREIGN, ImportRow::number),
-                  f.number(ImportRow::epoch),
-                  f.text(ImportRow::ref),
-                  f.text(ImportRow::transaction),
-                  f.field(EnumEncoding.IMPORT_STATE, ImportRow::state),
-                  f.optional(TEXT, ImportRow::reason, "")));
+      array(f ->
+          new ImportRow(
+              f.field(FOREIGN, ImportRow::number),
+              f.number(ImportRow::epoch),
+              f.text(ImportRow::ref),
+              f.text(ImportRow::transaction),
+              f.field(EnumEncoding.IMPORT_STATE, ImportRow::state),
+              f.optional(TEXT, ImportRow::reason, "")));
 
   private static final Codec<DocumentLink> LINK =
-      versioned(
-          f ->
-              new DocumentLink(
-                  f.field(NAME, DocumentLink::namespace),
-                  f.nullable(HASH, DocumentLink::ref),
-                  f.text(DocumentLink::transaction),
-                  f.integer(DocumentLink::item)));
+      versioned(f ->
+          new DocumentLink(
+              f.field(NAME, DocumentLink::namespace),
+              f.nullable(HASH, DocumentLink::ref),
+              f.text(DocumentLink::transaction),
+              f.integer(DocumentLink::item)));
 
   private static final Codec<Corrections.Item> CORRECTION =
-      array(
-          f ->
-              new Corrections.Item(
-                  f.field(LINK, Corrections.Item::document), f.integer(Corrections.Item::count)));
+      array(f ->
+          new Corrections.Item(
+              f.field(LINK, Corrections.Item::document), f.integer(Corrections.Item::count)));
 
   private static final Codec<Long> ONE_NUMBER = versioned(f -> f.number(Long::longValue));
 

@@ -14,13 +14,12 @@ import java.util.List;
 public final class ReplyEncoding {
 
   private static final Codec<Reply> REPLY =
-      array(
-          f ->
-              new Reply(
-                  f.field(INCARNATION, Reply::incarnation),
-                  f.number(Reply::nonce),
-                  f.number(Reply::replicatedTimeMillis),
-                  f.field(OutcomeEncoding.OUTCOME, Reply::outcome)));
+      array(f ->
+          new Reply(
+              f.field(INCARNATION, Reply::incarnation),
+              f.number(Reply::nonce),
+              f.number(Reply::replicatedTimeMillis),
+              f.field(OutcomeEncoding.OUTCOME, Reply::outcome)));
 
   private static final Codec<List<Reply>> REPLIES =
       versioned(f -> List.copyOf(f.list(REPLY, replies -> replies)));

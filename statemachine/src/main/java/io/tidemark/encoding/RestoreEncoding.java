@@ -21,11 +21,10 @@ import java.util.List;
 final class RestoreEncoding {
 
   private static final Codec<NamespacePattern> NAMESPACES =
-      array(
-          f ->
-              new NamespacePattern(
-                  f.field(PATTERN, NamespacePattern::tenant),
-                  f.field(PATTERN, NamespacePattern::name)));
+      array(f ->
+          new NamespacePattern(
+              f.field(PATTERN, NamespacePattern::tenant),
+              f.field(PATTERN, NamespacePattern::name)));
 
   private static final Codec<List<NamespacePattern>> PATTERNS = NAMESPACES.list();
 
@@ -38,37 +37,34 @@ final class RestoreEncoding {
       array(f -> new Bound(f.field(NAMESPACES, Bound::pattern), f.number(Bound::values)));
 
   private static final Codec<Restore> RESTORE =
-      array(
-          f ->
-              new Restore(
-                  f.number(Restore::epoch),
-                  f.number(Restore::values),
-                  f.number(Restore::floorMillis),
-                  f.number(Restore::nextNamespaceNumber),
-                  f.number(Restore::earlyMillisMax),
-                  f.list(BOUND, Restore::bounds),
-                  f.list(NAMESPACES, Restore::holds),
-                  f.optional(PATTERNS, Restore::noHolds, List.of(NamespacePattern.ALL))));
+      array(f ->
+          new Restore(
+              f.number(Restore::epoch),
+              f.number(Restore::values),
+              f.number(Restore::floorMillis),
+              f.number(Restore::nextNamespaceNumber),
+              f.number(Restore::earlyMillisMax),
+              f.list(BOUND, Restore::bounds),
+              f.list(NAMESPACES, Restore::holds),
+              f.optional(PATTERNS, Restore::noHolds, List.of(NamespacePattern.ALL))));
 
   private static final Codec<EpochFloor> FLOOR =
-      inline(
-          f ->
-              new EpochFloor(
-                  f.number(EpochFloor::values),
-                  f.number(EpochFloor::timeMillis),
-                  f.flag(EpochFloor::exact)));
+      inline(f ->
+          new EpochFloor(
+              f.number(EpochFloor::values),
+              f.number(EpochFloor::timeMillis),
+              f.flag(EpochFloor::exact)));
 
   static final TableEncoding<OneRow, RestoreHistory> RESTORES =
       new TableEncoding<>(
           RestoreHistory.TABLE,
           RowKeys.ONE_ROW,
-          versioned(
-              f ->
-                  new RestoreHistory(
-                      f.field(FLOOR, RestoreHistory::base),
-                      f.list(RESTORE, RestoreHistory::restores),
-                      f.optional(REF_HOLD, RestoreHistory::refHold, RefHold.NONE),
-                      f.optional(SKIP.list(), RestoreHistory::skips, List.of()))));
+          versioned(f ->
+              new RestoreHistory(
+                  f.field(FLOOR, RestoreHistory::base),
+                  f.list(RESTORE, RestoreHistory::restores),
+                  f.optional(REF_HOLD, RestoreHistory::refHold, RefHold.NONE),
+                  f.optional(SKIP.list(), RestoreHistory::skips, List.of()))));
 
   private RestoreEncoding() {}
 

@@ -37,22 +37,20 @@ final class RuleEncoding {
   }
 
   private static final Codec<Printing> PRINTING =
-      inline(
-          f ->
-              new Printing(
-                  f.nullable(TEXT, Printing::template),
-                  f.field(EnumEncoding.RESET, Printing::reset),
-                  f.text(Printing::zone)));
+      inline(f ->
+          new Printing(
+              f.nullable(TEXT, Printing::template),
+              f.field(EnumEncoding.RESET, Printing::reset),
+              f.text(Printing::zone)));
 
   private static final Codec<Numbering> NUMBERING =
-      inline(
-          f ->
-              new Numbering(
-                  f.number(Numbering::earlyMillis),
-                  f.flag(Numbering::chronological),
-                  f.flag(Numbering::sharedCounter),
-                  f.optional(ValueEncoding.TEXTS, Numbering::allowedSeries, List.of()),
-                  f.optional(Codec.INTEGER, Numbering::maxLength, 0)));
+      inline(f ->
+          new Numbering(
+              f.number(Numbering::earlyMillis),
+              f.flag(Numbering::chronological),
+              f.flag(Numbering::sharedCounter),
+              f.optional(ValueEncoding.TEXTS, Numbering::allowedSeries, List.of()),
+              f.optional(Codec.INTEGER, Numbering::maxLength, 0)));
 
   private static final Codec<YearStart> YEAR_START =
       TEXT.map(RuleEncoding::parseYearStart, YearStart::toString);
@@ -114,16 +112,15 @@ final class RuleEncoding {
 
   private static Fields.Declaration<Form.LaidOut> laidOut(boolean withWorkers) {
     Codec<SnowflakeRule> layout =
-        inline(
-            f ->
-                new SnowflakeRule(
-                    f.number(SnowflakeRule::epochMillis),
-                    f.integer(SnowflakeRule::timeUnitMillis),
-                    f.integer(SnowflakeRule::timeBits),
-                    f.integer(SnowflakeRule::workerBits),
-                    f.integer(SnowflakeRule::sequenceBits),
-                    f.field(EnumEncoding.ORDER, SnowflakeRule::order),
-                    withWorkers ? f.ifPresent(WORKER_RANGE, SnowflakeRule::workers) : null));
+        inline(f ->
+            new SnowflakeRule(
+                f.number(SnowflakeRule::epochMillis),
+                f.integer(SnowflakeRule::timeUnitMillis),
+                f.integer(SnowflakeRule::timeBits),
+                f.integer(SnowflakeRule::workerBits),
+                f.integer(SnowflakeRule::sequenceBits),
+                f.field(EnumEncoding.ORDER, SnowflakeRule::order),
+                withWorkers ? f.ifPresent(WORKER_RANGE, SnowflakeRule::workers) : null));
     return f -> new Form.LaidOut(f.field(layout, Form.LaidOut::layout));
   }
 

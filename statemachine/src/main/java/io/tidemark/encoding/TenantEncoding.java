@@ -22,13 +22,12 @@ import java.util.Base64;
 final class TenantEncoding {
 
   private static final Codec<DeletedTenant> DELETED_RECORD =
-      versioned(
-          f ->
-              new DeletedTenant(
-                  f.field(AccessEncoding.TENANT_RECORD, DeletedTenant::last),
-                  f.number(DeletedTenant::deletedMillis),
-                  f.flag(DeletedTenant::permanent),
-                  f.number(DeletedTenant::purgedRows)));
+      versioned(f ->
+          new DeletedTenant(
+              f.field(AccessEncoding.TENANT_RECORD, DeletedTenant::last),
+              f.number(DeletedTenant::deletedMillis),
+              f.flag(DeletedTenant::permanent),
+              f.number(DeletedTenant::purgedRows)));
 
   /** The table's name, and a list of its encoded keys in Base64. */
   private static final Codec<Keys<?>> KEYS =
@@ -44,13 +43,12 @@ final class TenantEncoding {
       new TableEncoding<>(
           DailyUsage.TABLE,
           RowKeys.USAGE,
-          versioned(
-              f ->
-                  new DailyUsage(
-                      f.number(DailyUsage::day),
-                      f.number(DailyUsage::documents),
-                      f.number(DailyUsage::imported),
-                      f.number(DailyUsage::transactions))));
+          versioned(f ->
+              new DailyUsage(
+                  f.number(DailyUsage::day),
+                  f.number(DailyUsage::documents),
+                  f.number(DailyUsage::imported),
+                  f.number(DailyUsage::transactions))));
 
   private TenantEncoding() {}
 

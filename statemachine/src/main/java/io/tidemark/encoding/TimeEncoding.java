@@ -19,22 +19,20 @@ final class TimeEncoding {
   private static final Codec<SortedMap<NodeName, ClockLeadRecord>> LEADS =
       Codec.sortedMap(
           ValueEncoding.NODE,
-          Codec.array(
-              f ->
-                  new ClockLeadRecord(
-                      f.number(ClockLeadRecord::clockMillis),
-                      f.number(ClockLeadRecord::expectedMillis),
-                      f.number(ClockLeadRecord::inheritedMillis))));
+          Codec.array(f ->
+              new ClockLeadRecord(
+                  f.number(ClockLeadRecord::clockMillis),
+                  f.number(ClockLeadRecord::expectedMillis),
+                  f.number(ClockLeadRecord::inheritedMillis))));
 
   private static final Codec<TimeStepRecord> RECORD =
-      versioned(
-          f ->
-              new TimeStepRecord(
-                  f.number(TimeStepRecord::limitMillis),
-                  f.number(TimeStepRecord::heldMillis),
-                  f.flag(TimeStepRecord::restored),
-                  f.optional(Codec.FLAG, TimeStepRecord::chosen, false),
-                  f.optional(LEADS, TimeStepRecord::leads, TimeStepRecord.DEFAULT.leads())));
+      versioned(f ->
+          new TimeStepRecord(
+              f.number(TimeStepRecord::limitMillis),
+              f.number(TimeStepRecord::heldMillis),
+              f.flag(TimeStepRecord::restored),
+              f.optional(Codec.FLAG, TimeStepRecord::chosen, false),
+              f.optional(LEADS, TimeStepRecord::leads, TimeStepRecord.DEFAULT.leads())));
 
   static final TableEncoding<OneRow, TimeStepRecord> STEP =
       new TableEncoding<>(TimeStepRecord.TABLE, RowKeys.ONE_ROW, RECORD);

@@ -35,37 +35,34 @@ final class TokenEncoding {
       Codec.sortedMap(TEXT, TEXT.list()).map(RequiredClaims::new, RequiredClaims::accepted);
 
   private static final Codec<TokenIssuer> TRUSTED =
-      array(
-          f ->
-              new TokenIssuer(
-                  f.text(TokenIssuer::issuer),
-                  f.text(TokenIssuer::audience),
-                  f.list(TEXT, TokenIssuer::algorithms),
-                  f.list(TEXT, TokenIssuer::subjects),
-                  f.text(TokenIssuer::keysFrom),
-                  f.field(AccessEncoding.GRANTS, TokenIssuer::grants),
-                  f.optional(CLAIMS, TokenIssuer::claims, RequiredClaims.NONE)));
+      array(f ->
+          new TokenIssuer(
+              f.text(TokenIssuer::issuer),
+              f.text(TokenIssuer::audience),
+              f.list(TEXT, TokenIssuer::algorithms),
+              f.list(TEXT, TokenIssuer::subjects),
+              f.text(TokenIssuer::keysFrom),
+              f.field(AccessEncoding.GRANTS, TokenIssuer::grants),
+              f.optional(CLAIMS, TokenIssuer::claims, RequiredClaims.NONE)));
 
   private static final Codec<SigningKeyRecord> SIGNING_KEY =
-      versioned(
-          f ->
-              new SigningKeyRecord(
-                  f.field(KEY_ID, SigningKeyRecord::id),
-                  f.field(INCARNATION, SigningKeyRecord::incarnation),
-                  f.text(SigningKeyRecord::publicKey),
-                  f.number(SigningKeyRecord::endMillis)));
+      versioned(f ->
+          new SigningKeyRecord(
+              f.field(KEY_ID, SigningKeyRecord::id),
+              f.field(INCARNATION, SigningKeyRecord::incarnation),
+              f.text(SigningKeyRecord::publicKey),
+              f.number(SigningKeyRecord::endMillis)));
 
   private static final Codec<TokenIssuerRecord> ISSUER =
-      versioned(
-          f ->
-              new TokenIssuerRecord(
-                  f.field(TOKEN_ISSUER_NAME, TokenIssuerRecord::name),
-                  f.field(TENANT, TokenIssuerRecord::tenant),
-                  f.field(TRUSTED, TokenIssuerRecord::trusted),
-                  f.list(TEXT, TokenIssuerRecord::keys),
-                  f.number(TokenIssuerRecord::keysMillis),
-                  f.number(TokenIssuerRecord::revision),
-                  f.optional(Codec.FLAG, TokenIssuerRecord::matchesClientId, false)));
+      versioned(f ->
+          new TokenIssuerRecord(
+              f.field(TOKEN_ISSUER_NAME, TokenIssuerRecord::name),
+              f.field(TENANT, TokenIssuerRecord::tenant),
+              f.field(TRUSTED, TokenIssuerRecord::trusted),
+              f.list(TEXT, TokenIssuerRecord::keys),
+              f.number(TokenIssuerRecord::keysMillis),
+              f.number(TokenIssuerRecord::revision),
+              f.optional(Codec.FLAG, TokenIssuerRecord::matchesClientId, false)));
 
   static final TableEncoding<AccessKeyId, SigningKeyRecord> SIGNING_KEYS =
       new TableEncoding<>(SigningKeyRecord.TABLE, RowKeys.KEY_ID, SIGNING_KEY);

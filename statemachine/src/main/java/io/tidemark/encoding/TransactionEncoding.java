@@ -53,53 +53,47 @@ final class TransactionEncoding {
   static final Codec<IssueScope> SCOPE = PATTERN.list().map(IssueScope::new, IssueScope::patterns);
 
   private static final Codec<Place> PLACE =
-      array(
-          f ->
-              new Place(
-                  f.field(LABEL, Place::label),
-                  f.field(WINDOW, Place::window),
-                  f.optional(DETAILS, Place::details, DocumentDetails.NONE),
-                  f.withPrevious(FLAG, Place::dated, false),
-                  f.withPrevious(TEXTS, Place::ids, List.of()),
-                  f.optional(NUMBER, Place::dateEndMillis, LineCommand.NO_DATE_END)));
+      array(f ->
+          new Place(
+              f.field(LABEL, Place::label),
+              f.field(WINDOW, Place::window),
+              f.optional(DETAILS, Place::details, DocumentDetails.NONE),
+              f.withPrevious(FLAG, Place::dated, false),
+              f.withPrevious(TEXTS, Place::ids, List.of()),
+              f.optional(NUMBER, Place::dateEndMillis, LineCommand.NO_DATE_END)));
 
   private static final Codec<Wanted> WANTED =
-      array(
-          f ->
-              new Wanted(
-                  f.field(NAME, Wanted::namespace),
-                  f.integer(Wanted::count),
-                  f.flag(Wanted::early),
-                  f.field(PLACE, Wanted::place)));
+      array(f ->
+          new Wanted(
+              f.field(NAME, Wanted::namespace),
+              f.integer(Wanted::count),
+              f.flag(Wanted::early),
+              f.field(PLACE, Wanted::place)));
 
   private static final Codec<Numbers> NUMBERS =
-      inline(
-          f ->
-              new Numbers(
-                  f.field(LABEL, Numbers::label),
-                  f.field(WINDOW, Numbers::period),
-                  f.field(ID_RANGE, Numbers::range),
-                  f.number(Numbers::epoch),
-                  f.optional(DETAILS, Numbers::details, DocumentDetails.NONE)));
+      inline(f ->
+          new Numbers(
+              f.field(LABEL, Numbers::label),
+              f.field(WINDOW, Numbers::period),
+              f.field(ID_RANGE, Numbers::range),
+              f.number(Numbers::epoch),
+              f.optional(DETAILS, Numbers::details, DocumentDetails.NONE)));
 
   private static final Codec<TransactionItem> ITEM =
-      array(
-          f ->
-              new TransactionItem(
-                  f.field(NAME, TransactionItem::namespace),
-                  f.number(TransactionItem::namespaceNumber),
-                  f.integer(TransactionItem::count),
-                  f.flag(TransactionItem::early),
-                  f.field(NUMBERS, TransactionItem::numbers),
-                  f.withPrevious(TEXTS, TransactionItem::ids, List.of()),
-                  f.withPrevious(NUMBER, TransactionItem::serial, DocumentIndex.NO_SERIAL)));
+      array(f ->
+          new TransactionItem(
+              f.field(NAME, TransactionItem::namespace),
+              f.number(TransactionItem::namespaceNumber),
+              f.integer(TransactionItem::count),
+              f.flag(TransactionItem::early),
+              f.field(NUMBERS, TransactionItem::numbers),
+              f.withPrevious(TEXTS, TransactionItem::ids, List.of()),
+              f.withPrevious(NUMBER, TransactionItem::serial, DocumentIndex.NO_SERIAL)));
 
   private static final Codec<TransactionRecord.Commit> COMMIT =
-      inline(
-          f ->
-              new TransactionRecord.Commit(
-                  f.number(TransactionRecord.Commit::millis),
-                  f.text(TransactionRecord.Commit::by)));
+      inline(f ->
+          new TransactionRecord.Commit(
+              f.number(TransactionRecord.Commit::millis), f.text(TransactionRecord.Commit::by)));
 
   private static final Codec<TransactionRecord> TRANSACTION =
       versioned(TransactionEncoding::transaction);
@@ -117,16 +111,15 @@ final class TransactionEncoding {
       new TableEncoding<>(
           GapRecord.TABLE,
           RowKeys.RANGE,
-          versioned(
-              f ->
-                  new GapRecord(
-                      f.number(GapRecord::end),
-                      f.field(EnumEncoding.GAP, GapRecord::cause),
-                      f.text(GapRecord::reason),
-                      f.number(GapRecord::timeMillis),
-                      f.text(GapRecord::by),
-                      f.text(GapRecord::transaction),
-                      f.optional(DETAILS, GapRecord::details, DocumentDetails.NONE))));
+          versioned(f ->
+              new GapRecord(
+                  f.number(GapRecord::end),
+                  f.field(EnumEncoding.GAP, GapRecord::cause),
+                  f.text(GapRecord::reason),
+                  f.number(GapRecord::timeMillis),
+                  f.text(GapRecord::by),
+                  f.text(GapRecord::transaction),
+                  f.optional(DETAILS, GapRecord::details, DocumentDetails.NONE))));
 
   static final TableEncoding<NamespaceKey, ReservedCapacityRecord> RESERVED_CAPACITY =
       new TableEncoding<>(
@@ -136,11 +129,9 @@ final class TransactionEncoding {
       new TableEncoding<>(
           TransactionOfValues.TABLE,
           RowKeys.RANGE,
-          versioned(
-              f ->
-                  new TransactionOfValues(
-                      f.number(TransactionOfValues::first),
-                      f.text(TransactionOfValues::transaction))));
+          versioned(f ->
+              new TransactionOfValues(
+                  f.number(TransactionOfValues::first), f.text(TransactionOfValues::transaction))));
 
   private TransactionEncoding() {}
 

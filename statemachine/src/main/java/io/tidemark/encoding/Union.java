@@ -36,10 +36,9 @@ final class Union<T> {
 
   /** Creates a union that refuses an unknown name as one of a later version. */
   Union(String what) {
-    this(
-        name -> {
-          throw UnsupportedVersionException.ofWord(what, name);
-        });
+    this(name -> {
+      throw UnsupportedVersionException.ofWord(what, name);
+    });
   }
 
   <S extends T> void add(String name, Class<S> type, Fields.Declaration<S> fields) {

@@ -65,32 +65,27 @@ final class ValueEncoding {
       tuple(f -> new DocumentId(f.field(NAME, DocumentId::namespace), f.text(DocumentId::id)));
 
   static final Codec<DocumentDetails> DETAILS =
-      tuple(
-          f ->
-              new DocumentDetails(
-                  f.text(DocumentDetails::series),
-                  f.text(DocumentDetails::date),
-                  f.integer(DocumentDetails::templateVersion),
-                  f.optional(TEXT, DocumentDetails::statedDate, ""),
-                  f.ifPresent(DOCUMENT_ID, DocumentDetails::corrects)));
+      tuple(f ->
+          new DocumentDetails(
+              f.text(DocumentDetails::series),
+              f.text(DocumentDetails::date),
+              f.integer(DocumentDetails::templateVersion),
+              f.optional(TEXT, DocumentDetails::statedDate, ""),
+              f.ifPresent(DOCUMENT_ID, DocumentDetails::corrects)));
 
   static final Codec<IdRange> ID_RANGE =
-      tuple(
-          f ->
-              new IdRange(
-                  f.number(IdRange::first), f.number(IdRange::end), f.number(IdRange::step)));
+      tuple(f ->
+          new IdRange(f.number(IdRange::first), f.number(IdRange::end), f.number(IdRange::step)));
 
   static final Codec<WorkerClass> WORKER_CLASS =
-      tuple(
-          f ->
-              new WorkerClass(
-                  f.integer(WorkerClass::timeUnitMillis), f.integer(WorkerClass::workerBits)));
+      tuple(f ->
+          new WorkerClass(
+              f.integer(WorkerClass::timeUnitMillis), f.integer(WorkerClass::workerBits)));
 
   static final Codec<WorkerKey> WORKER =
-      tuple(
-          f ->
-              new WorkerKey(
-                  f.field(WORKER_CLASS, WorkerKey::workerClass), f.integer(WorkerKey::number)));
+      tuple(f ->
+          new WorkerKey(
+              f.field(WORKER_CLASS, WorkerKey::workerClass), f.integer(WorkerKey::number)));
 
   static final Codec<WorkerRange> WORKER_RANGE =
       tuple(f -> new WorkerRange(f.integer(WorkerRange::first), f.integer(WorkerRange::last)));
@@ -102,10 +97,9 @@ final class ValueEncoding {
   static final Codec<OneRow> NO_FIELDS = versioned(_ -> OneRow.KEY);
 
   static final Codec<ProposalId> PROPOSAL =
-      inline(
-          f ->
-              new ProposalId(
-                  f.number(ProposalId::nonce), f.field(INCARNATION, ProposalId::incarnation)));
+      inline(f ->
+          new ProposalId(
+              f.number(ProposalId::nonce), f.field(INCARNATION, ProposalId::incarnation)));
 
   private ValueEncoding() {}
 }

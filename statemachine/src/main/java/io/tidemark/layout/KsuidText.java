@@ -42,11 +42,10 @@ public final class KsuidText {
   /** Reads 27 digits; empty for anything else, and for what is larger than 160 bits. */
   public static Optional<Parts> parse(String text) {
     return TEXT.parse(text)
-        .map(
-            words ->
-                new Parts(
-                    Integer.toUnsignedLong(words[0]),
-                    new Bits128(joined(words[1], words[2]), joined(words[3], words[4]))));
+        .map(words ->
+            new Parts(
+                Integer.toUnsignedLong(words[0]),
+                new Bits128(joined(words[1], words[2]), joined(words[3], words[4]))));
   }
 
   private static long joined(int high, int low) {

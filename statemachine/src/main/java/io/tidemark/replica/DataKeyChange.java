@@ -279,13 +279,12 @@ final class DataKeyChange {
   }
 
   private long rewriteBytes() {
-    return live.use(
-        store ->
-            store instanceof HybridStore hybrid
-                ? hybrid.mapUsedBytes()
-                    + hybrid.historyTotals().tables().values().stream()
-                        .mapToLong(table -> table.bytes() + table.rows() * ROW_OVERHEAD_BYTES)
-                        .sum()
-                : 0L);
+    return live.use(store ->
+        store instanceof HybridStore hybrid
+            ? hybrid.mapUsedBytes()
+                + hybrid.historyTotals().tables().values().stream()
+                    .mapToLong(table -> table.bytes() + table.rows() * ROW_OVERHEAD_BYTES)
+                    .sum()
+            : 0L);
   }
 }

@@ -147,31 +147,30 @@ public final class Replica {
    * @throws IOException after halting the node
    */
   public void start(String clusterId, RaftFiles raft) throws IOException {
-    faults.load(
-        () -> {
-          directory.create();
-          new DivergenceMarker(directory).requireAbsent();
-          conflicts.checkMarker();
-          snapshots.open();
-          receiver.open();
-          DurabilityMarkerFile markerFile = DurabilityMarkerFile.open(directory.durabilityMarker());
-          new StartCheck(raft, snapshots.position()).require(markerFile.marker(), clusterId);
-          SkippedEntries skips = SkippedEntries.open(directory.root());
-          opened =
-              new Opened(
-                  clusterId,
-                  new RaftFileSync(raft, markerFile, writer, faults),
-                  markerFile,
-                  skips,
-                  new DataKeyChange(this, directory, live, schedule, raft, skips));
-          live.clear();
-          rebuild();
-          scrubber.verifyIfSuspect();
-          if (markerFile.marker() == null) {
-            markerFile.begin(DurabilityMarker.empty(clusterId));
-          }
-          markerFile.update(last -> last.withSnapshot(snapshots.position()));
-        });
+    faults.load(() -> {
+      directory.create();
+      new DivergenceMarker(directory).requireAbsent();
+      conflicts.checkMarker();
+      snapshots.open();
+      receiver.open();
+      DurabilityMarkerFile markerFile = DurabilityMarkerFile.open(directory.durabilityMarker());
+      new StartCheck(raft, snapshots.position()).require(markerFile.marker(), clusterId);
+      SkippedEntries skips = SkippedEntries.open(directory.root());
+      opened =
+          new Opened(
+              clusterId,
+              new RaftFileSync(raft, markerFile, writer, faults),
+              markerFile,
+              skips,
+              new DataKeyChange(this, directory, live, schedule, raft, skips));
+      live.clear();
+      rebuild();
+      scrubber.verifyIfSuspect();
+      if (markerFile.marker() == null) {
+        markerFile.begin(DurabilityMarker.empty(clusterId));
+      }
+      markerFile.update(last -> last.withSnapshot(snapshots.position()));
+    });
     scrubber.start();
   }
 
@@ -200,16 +199,15 @@ public final class Replica {
    * @throws IOException after halting the node
    */
   public void endInstall() throws IOException {
-    faults.load(
-        () -> {
-          snapshots.endInstall();
-          rebuild();
-          Path installed = snapshots.latestFile();
-          if (installed != null) {
-            SnapshotFile.claimedManifest(installed).ifPresent(receiver::installed);
-          }
-          opened().markerFile().update(last -> last.withSnapshot(snapshots.position()));
-        });
+    faults.load(() -> {
+      snapshots.endInstall();
+      rebuild();
+      Path installed = snapshots.latestFile();
+      if (installed != null) {
+        SnapshotFile.claimedManifest(installed).ifPresent(receiver::installed);
+      }
+      opened().markerFile().update(last -> last.withSnapshot(snapshots.position()));
+    });
   }
 
   /** Allows the next installation, after this one was loaded or abandoned. */
@@ -345,11 +343,10 @@ public final class Replica {
     LogPosition position = snapshots.position();
     keyChange().reset();
     loader.load(clusterId);
-    live.use(
-        store -> {
-          keys.loaded(store);
-          return store;
-        });
+    live.use(store -> {
+      keys.loaded(store);
+      return store;
+    });
     migrationChecked = false;
     ClusterRecord cluster = live.read(View::cluster);
     if (!cluster.applied().equals(position) || !cluster.clusterId().equals(clusterId)) {

@@ -72,12 +72,11 @@ final class Scrubber {
     Thread.ofPlatform()
         .daemon()
         .name("tidemark-scrub")
-        .start(
-            () -> {
-              for (Duration delay = FIRST_DELAY; sleep(delay.toNanos()); delay = INTERVAL) {
-                scrub();
-              }
-            });
+        .start(() -> {
+          for (Duration delay = FIRST_DELAY; sleep(delay.toNanos()); delay = INTERVAL) {
+            scrub();
+          }
+        });
   }
 
   private void remember(Fault fault) {
@@ -122,13 +121,12 @@ final class Scrubber {
   /** Verifies the checkpoint's files, and then the rows of the live store. */
   private void verify(BooleanSupplier proceed) throws IOException {
     verifyFiles(proceed);
-    live.use(
-        store -> {
-          if (store instanceof HybridStore hybrid) {
-            hybrid.verifyHistory(() -> live.isCurrent(store) && proceed.getAsBoolean());
-          }
-          return store;
-        });
+    live.use(store -> {
+      if (store instanceof HybridStore hybrid) {
+        hybrid.verifyHistory(() -> live.isCurrent(store) && proceed.getAsBoolean());
+      }
+      return store;
+    });
   }
 
   /**
@@ -139,12 +137,11 @@ final class Scrubber {
     List<Manifest.Entry> files = new ArrayList<>();
     withNewestCheckpoint(manifest -> files.addAll(manifest.files()));
     for (Manifest.Entry file : files) {
-      withNewestCheckpoint(
-          manifest -> {
-            if (manifest.files().contains(file)) {
-              file.verify(snapshots.checkpoints().directory(), true);
-            }
-          });
+      withNewestCheckpoint(manifest -> {
+        if (manifest.files().contains(file)) {
+          file.verify(snapshots.checkpoints().directory(), true);
+        }
+      });
       if (!proceed.getAsBoolean()) {
         return;
       }

@@ -150,13 +150,12 @@ public final class StoppedReplica {
     long[] next = {firstIndex};
     for (LogSegment segment : LogSegment.list(current)) {
       if (next[0] <= lastIndex && (segment.isOpen() || next[0] <= segment.end())) {
-        segment.forEach(
-            entry -> {
-              if (entry.getIndex() == next[0] && next[0] <= lastIndex) {
-                visitor.accept(LogReplay.asApplied(entry, skips));
-                next[0]++;
-              }
-            });
+        segment.forEach(entry -> {
+          if (entry.getIndex() == next[0] && next[0] <= lastIndex) {
+            visitor.accept(LogReplay.asApplied(entry, skips));
+            next[0]++;
+          }
+        });
       }
     }
     if (next[0] <= lastIndex) {

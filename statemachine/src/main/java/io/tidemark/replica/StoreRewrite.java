@@ -62,20 +62,19 @@ final class StoreRewrite {
     Thread.ofPlatform()
         .daemon()
         .name("tidemark-rewrite")
-        .start(
-            () -> {
-              try {
-                try (snapshot) {
-                  SnapshotFile.load(source, copy.store());
-                }
-                while (!cancelled && appliedIndex.getAsLong() - copiedIndex > LAG_ENTRIES_MAX) {
-                  replay();
-                }
-                caughtUp.complete(null);
-              } catch (IOException | RuntimeException e) {
-                caughtUp.completeExceptionally(e);
-              }
-            });
+        .start(() -> {
+          try {
+            try (snapshot) {
+              SnapshotFile.load(source, copy.store());
+            }
+            while (!cancelled && appliedIndex.getAsLong() - copiedIndex > LAG_ENTRIES_MAX) {
+              replay();
+            }
+            caughtUp.complete(null);
+          } catch (IOException | RuntimeException e) {
+            caughtUp.completeExceptionally(e);
+          }
+        });
   }
 
   private void replay() throws IOException {
@@ -120,14 +119,11 @@ final class StoreRewrite {
 
   private static List<Object> summaryOf(Store store) {
     HistoryTotals totals = ((HybridStore) store).historyTotals();
-    return store.read(
-        view ->
-            List.of(
-                view.cluster(),
-                Schema.CURRENT.tables().stream()
-                    .map(table -> view.table(table.id()).rows())
-                    .toList(),
-                HistoryTotals.COMPARABLE.stream().map(totals::of).toList()));
+    return store.read(view ->
+        List.of(
+            view.cluster(),
+            Schema.CURRENT.tables().stream().map(table -> view.table(table.id()).rows()).toList(),
+            HistoryTotals.COMPARABLE.stream().map(totals::of).toList()));
   }
 
   /** Deletes the copy, once the background thread has stopped. Does not block. */

@@ -41,11 +41,10 @@ record Section<K extends Comparable<? super K>, V>(TableEncoding<K, V> encoding)
       stored.forEachEncoded(rows);
       return;
     }
-    table.scanAll(
-        (key, record) -> {
-          rows.accept(encoding.encodeKey(key), encoding.encode(record));
-          return true;
-        });
+    table.scanAll((key, record) -> {
+      rows.accept(encoding.encodeKey(key), encoding.encode(record));
+      return true;
+    });
   }
 
   boolean isEmpty(View view) {

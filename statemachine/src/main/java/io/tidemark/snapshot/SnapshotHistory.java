@@ -99,12 +99,11 @@ final class SnapshotHistory implements AutoCloseable {
     return Stream.of(beside, inDataDirectory.normalize(), inDataDirectory)
         .filter(checkpoints -> Files.exists(checkpoints.resolve(Manifest.storedName(manifestId))))
         .findFirst()
-        .orElseThrow(
-            () ->
-                BrokenSnapshotException.of(
-                    snapshot,
-                    "is incomplete without its checkpoint, which holds the documents: copy the node's directory replica/%s to %s"
-                        .formatted(Manifest.DIRECTORY, beside)));
+        .orElseThrow(() ->
+            BrokenSnapshotException.of(
+                snapshot,
+                "is incomplete without its checkpoint, which holds the documents: copy the node's directory replica/%s to %s"
+                    .formatted(Manifest.DIRECTORY, beside)));
   }
 
   /** Returns the totals of the history's tables. */

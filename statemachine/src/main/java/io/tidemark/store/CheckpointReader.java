@@ -88,11 +88,10 @@ public final class CheckpointReader implements AutoCloseable {
     }
     try (RowSorter sorter = new RowSorter(work, heartbeat)) {
       forEach(table, (key, record) -> sorter.add(new Row(key, record)));
-      sorter.drain(
-          (key, record) -> {
-            visitor.accept(key, record);
-            return true;
-          });
+      sorter.drain((key, record) -> {
+        visitor.accept(key, record);
+        return true;
+      });
     }
   }
 

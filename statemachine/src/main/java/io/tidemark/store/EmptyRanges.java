@@ -33,21 +33,20 @@ final class EmptyRanges {
       return;
     }
     List<byte[]> deletedEnds = new ArrayList<>();
-    changes.forEach(
-        (key, value) -> {
-          Map.Entry<byte[], byte[]> range = ranges.floorEntry(key);
-          if (range == null) {
-            return;
-          }
-          int order = Arrays.compareUnsigned(key, range.getValue());
-          if (value.length > 0 && order < 0) {
-            // Usually a new row of the line before, so the tombstones are above it.
-            ranges.remove(range.getKey());
-            add(successor(key), range.getValue());
-          } else if (value.length == 0 && order == 0) {
-            deletedEnds.add(key);
-          }
-        });
+    changes.forEach((key, value) -> {
+      Map.Entry<byte[], byte[]> range = ranges.floorEntry(key);
+      if (range == null) {
+        return;
+      }
+      int order = Arrays.compareUnsigned(key, range.getValue());
+      if (value.length > 0 && order < 0) {
+        // Usually a new row of the line before, so the tombstones are above it.
+        ranges.remove(range.getKey());
+        add(successor(key), range.getValue());
+      } else if (value.length == 0 && order == 0) {
+        deletedEnds.add(key);
+      }
+    });
     for (byte[] key : deletedEnds) {
       byte[] from = pastRange(key);
       byte[] tableEnd = HistoryTables.end(key[0]);

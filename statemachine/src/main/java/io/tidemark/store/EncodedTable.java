@@ -66,11 +66,10 @@ final class EncodedTable<K extends Comparable<? super K>, V> implements Table<K,
 
   @Override
   public void forEachEncoded(BiConsumer<byte[], byte[]> visitor) {
-    rows.scanAll(
-        (key, record) -> {
-          visitor.accept(key, record);
-          return true;
-        });
+    rows.scanAll((key, record) -> {
+      visitor.accept(key, record);
+      return true;
+    });
   }
 
   @Override

@@ -42,12 +42,11 @@ public record HistoryTotals(long index, Map<Integer, TableTotals> tables) {
   byte[] encode() {
     ByteBuffer out = ByteBuffer.allocate(1 + Long.BYTES + tables.size() * TABLE_BYTES);
     out.put(VERSION).putLong(index);
-    tables.forEach(
-        (tag, table) ->
-            out.put(tag.byteValue())
-                .putLong(table.rows())
-                .putLong(table.bytes())
-                .putLong(table.hash()));
+    tables.forEach((tag, table) ->
+        out.put(tag.byteValue())
+            .putLong(table.rows())
+            .putLong(table.bytes())
+            .putLong(table.hash()));
     return out.array();
   }
 

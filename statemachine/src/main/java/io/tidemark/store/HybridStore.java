@@ -127,15 +127,14 @@ public final class HybridStore implements Store {
 
   @Override
   public <R> R read(Function<? super View, R> query) {
-    return lock.reading(
-        () -> {
-          // Holds the result, which may be null.
-          List<R> result = new ArrayList<>(1);
-          while (result.isEmpty()) {
-            lmdb.readTables(tables -> tryRead(tables, view -> result.add(query.apply(view))));
-          }
-          return result.getFirst();
-        });
+    return lock.reading(() -> {
+      // Holds the result, which may be null.
+      List<R> result = new ArrayList<>(1);
+      while (result.isEmpty()) {
+        lmdb.readTables(tables -> tryRead(tables, view -> result.add(query.apply(view))));
+      }
+      return result.getFirst();
+    });
   }
 
   /** Returns false if a writer has replaced the history of this LMDB transaction since it began. */
@@ -155,22 +154,21 @@ public final class HybridStore implements Store {
 
   @Override
   public <R> R write(Function<? super Tables, R> change) {
-    return lock.writing(
-        () -> {
-          changing.lock();
-          try {
-            while (!torn && history.overlayBytes() >= OVERLAY_BYTES_MAX) {
-              thawed.awaitUninterruptibly();
-            }
-            requireWhole();
-            R result = lmdb.writeTables(tables -> change(tables, change));
-            history.commit();
-            torn = false;
-            return result;
-          } finally {
-            changing.unlock();
-          }
-        });
+    return lock.writing(() -> {
+      changing.lock();
+      try {
+        while (!torn && history.overlayBytes() >= OVERLAY_BYTES_MAX) {
+          thawed.awaitUninterruptibly();
+        }
+        requireWhole();
+        R result = lmdb.writeTables(tables -> change(tables, change));
+        history.commit();
+        torn = false;
+        return result;
+      } finally {
+        changing.unlock();
+      }
+    });
   }
 
   private <R> R change(LmdbTables lmdbTables, Function<? super Tables, R> change) {
@@ -205,26 +203,24 @@ public final class HybridStore implements Store {
    * @throws UncheckedIOException if the disk is full or fails
    */
   public <R> R checkpoint(Path target, Function<? super View, R> then) {
-    return lock.reading(
-        () -> {
-          checkpointing.lock();
-          changing.lock();
-          try {
-            requireWhole();
-            return lmdb.readTables(
-                tables -> {
-                  history.freeze(tables.cluster().applied().index());
-                  writeCheckpoint(target);
-                  changing.unlock();
-                  return then.apply(tables);
-                });
-          } finally {
-            if (changing.isHeldByCurrentThread()) {
-              changing.unlock();
-            }
-            checkpointing.unlock();
-          }
+    return lock.reading(() -> {
+      checkpointing.lock();
+      changing.lock();
+      try {
+        requireWhole();
+        return lmdb.readTables(tables -> {
+          history.freeze(tables.cluster().applied().index());
+          writeCheckpoint(target);
+          changing.unlock();
+          return then.apply(tables);
         });
+      } finally {
+        if (changing.isHeldByCurrentThread()) {
+          changing.unlock();
+        }
+        checkpointing.unlock();
+      }
+    });
   }
 
   /** Lets writers continue while RocksDB flushes, which takes far longer than a request may. */
@@ -267,19 +263,16 @@ public final class HybridStore implements Store {
    * @throws StoreFailedException if a block is corrupt, or a row is missing or changed
    */
   public void verifyHistory(BooleanSupplier proceed) {
-    lock.reading(
-        () -> {
-          HistoryVersion version = history.acquireCurrent();
-          try {
-            return HistoryTables.ALL.stream()
-                .allMatch(
-                    table ->
-                        version.scanAndVerify(
-                            table, rocks.cipherOf(table.tag()), _ -> {}, proceed));
-          } finally {
-            version.release();
-          }
-        });
+    lock.reading(() -> {
+      HistoryVersion version = history.acquireCurrent();
+      try {
+        return HistoryTables.ALL.stream()
+            .allMatch(table ->
+                version.scanAndVerify(table, rocks.cipherOf(table.tag()), _ -> {}, proceed));
+      } finally {
+        version.release();
+      }
+    });
   }
 
   /**
@@ -292,21 +285,20 @@ public final class HybridStore implements Store {
     byte[] from = Schema.CURRENT.encodingOf(TenantRecord.TABLE).encodeKey(purged);
     byte[] end = from.clone();
     end[end.length - 1]++; // The terminator of the name.
-    return lock.reading(
-        () -> {
-          boolean found = false;
-          for (TableId<?, ?> table : HistoryTables.ALL) {
-            found |=
-                rocks.dropDeleted(
-                    HistoryTables.key(table.tag(), from), HistoryTables.key(table.tag(), end));
-          }
-          if (found) {
-            // These keys begin with a time, and end with the id of a transaction.
-            int deadlines = TransactionDeadline.TABLE.tag();
-            rocks.compact(HistoryTables.start(deadlines), HistoryTables.end(deadlines));
-          }
-          return found;
-        });
+    return lock.reading(() -> {
+      boolean found = false;
+      for (TableId<?, ?> table : HistoryTables.ALL) {
+        found |=
+            rocks.dropDeleted(
+                HistoryTables.key(table.tag(), from), HistoryTables.key(table.tag(), end));
+      }
+      if (found) {
+        // These keys begin with a time, and end with the id of a transaction.
+        int deadlines = TransactionDeadline.TABLE.tag();
+        rocks.compact(HistoryTables.start(deadlines), HistoryTables.end(deadlines));
+      }
+      return found;
+    });
   }
 
   /** Returns the size of the LMDB map. */
@@ -331,11 +323,10 @@ public final class HybridStore implements Store {
 
   @Override
   public void close() {
-    lock.close(
-        () -> {
-          history.close();
-          rocks.close();
-          lmdb.close();
-        });
+    lock.close(() -> {
+      history.close();
+      rocks.close();
+      lmdb.close();
+    });
   }
 }

@@ -183,9 +183,8 @@ public final class LmdbStore implements Store {
   }
 
   <R> R readTables(Function<? super LmdbTables, R> query) {
-    return lock.reading(
-        () ->
-            storing(() -> readers.read(txn -> in(txn, tables -> query.apply(begin(txn, tables))))));
+    return lock.reading(() ->
+        storing(() -> readers.read(txn -> in(txn, tables -> query.apply(begin(txn, tables))))));
   }
 
   /**
@@ -225,21 +224,19 @@ public final class LmdbStore implements Store {
       throw new IllegalStateException(
           "LMDB's write lock belongs to a platform thread; a virtual thread can't hold it");
     }
-    return lock.writing(
-        () -> {
-          try (Txn<ByteBuffer> txn = storing(env::txnWrite)) {
-            heads.begin();
-            R result = in(txn, tables -> prepare(tables, change));
-            storing(
-                () -> {
-                  txn.commit();
-                  return txn;
-                });
-            committed = prepared;
-            heads.committed();
-            return result;
-          }
+    return lock.writing(() -> {
+      try (Txn<ByteBuffer> txn = storing(env::txnWrite)) {
+        heads.begin();
+        R result = in(txn, tables -> prepare(tables, change));
+        storing(() -> {
+          txn.commit();
+          return txn;
         });
+        committed = prepared;
+        heads.committed();
+        return result;
+      }
+    });
   }
 
   private <R> R prepare(LmdbTables tables, Function<? super LmdbTables, R> change) {
@@ -251,11 +248,10 @@ public final class LmdbStore implements Store {
 
   @Override
   public void close() {
-    lock.close(
-        () -> {
-          readers.close();
-          env.close();
-        });
+    lock.close(() -> {
+      readers.close();
+      env.close();
+    });
   }
 
   /**

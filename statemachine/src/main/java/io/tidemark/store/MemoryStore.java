@@ -34,13 +34,12 @@ public final class MemoryStore implements Store {
 
   @Override
   public <R> R write(Function<? super Tables, R> change) {
-    return lock.writing(
-        () -> {
-          MemoryTables tables = new MemoryTables(schema, committed, true);
-          R result = in(tables, change);
-          committed = tables.version();
-          return result;
-        });
+    return lock.writing(() -> {
+      MemoryTables tables = new MemoryTables(schema, committed, true);
+      R result = in(tables, change);
+      committed = tables.version();
+      return result;
+    });
   }
 
   @Override

@@ -34,11 +34,10 @@ final class Overlay {
   }
 
   void add(long generation, Map<byte[], byte[]> added) {
-    added.forEach(
-        (key, value) -> {
-          changes.put(key, new Change(generation, value, changes.get(key)));
-          sizeBytes += key.length + value.length + CHANGE_OVERHEAD_BYTES;
-        });
+    added.forEach((key, value) -> {
+      changes.put(key, new Change(generation, value, changes.get(key)));
+      sizeBytes += key.length + value.length + CHANGE_OVERHEAD_BYTES;
+    });
   }
 
   long sizeBytes() {

@@ -30,14 +30,13 @@ final class ScanStarts {
    * them.
    */
   Map<Integer, byte[]> after(Map<byte[], byte[]> changes, RocksDatabase.Reader reader) {
-    changes.forEach(
-        (key, value) -> {
-          if (value.length == 0) {
-            deletions[key[0]]++;
-          } else if (Arrays.compareUnsigned(key, startOf(key[0])) < 0) {
-            set(key[0], key);
-          }
-        });
+    changes.forEach((key, value) -> {
+      if (value.length == 0) {
+        deletions[key[0]]++;
+      } else if (Arrays.compareUnsigned(key, startOf(key[0])) < 0) {
+        set(key[0], key);
+      }
+    });
     for (TableId<?, ?> table : HistoryTables.ALL) {
       int tag = table.tag();
       if (deletions[tag] >= DELETIONS_MAX) {

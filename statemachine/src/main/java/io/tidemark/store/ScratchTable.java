@@ -94,13 +94,12 @@ final class ScratchTable<K extends Comparable<? super K>, V> implements Table<K,
         .takeWhile(row -> group.test(row.getKey()))
         .forEach(pending::add);
     boolean[] wanted = {true};
-    baseScan.accept(
-        (key, value) -> {
-          wanted[0] =
-              visitWhile(pending, other -> other.compareTo(key) <= 0, visitor)
-                  && (hidden.contains(key) || visitor.test(key, value));
-          return wanted[0];
-        });
+    baseScan.accept((key, value) -> {
+      wanted[0] =
+          visitWhile(pending, other -> other.compareTo(key) <= 0, visitor)
+              && (hidden.contains(key) || visitor.test(key, value));
+      return wanted[0];
+    });
     if (wanted[0]) {
       visitWhile(pending, _ -> true, visitor);
     }

@@ -80,11 +80,10 @@ final class SplitRows implements Rows {
       Consumer<BiPredicate<byte[], byte[]>> scanUpper,
       BiPredicate<byte[], byte[]> visitor) {
     boolean[] more = {true};
-    scanLower.accept(
-        (key, value) -> {
-          more[0] = visitor.test(key, value);
-          return more[0];
-        });
+    scanLower.accept((key, value) -> {
+      more[0] = visitor.test(key, value);
+      return more[0];
+    });
     if (more[0]) {
       scanUpper.accept(visitor);
     }

@@ -39,15 +39,14 @@ final class StoreLock {
     if (writing.isHeldByCurrentThread()) {
       throw new IllegalStateException("a write transaction can't run inside another");
     }
-    return reading(
-        () -> {
-          writing.lock();
-          try {
-            return transaction.get();
-          } finally {
-            writing.unlock();
-          }
-        });
+    return reading(() -> {
+      writing.lock();
+      try {
+        return transaction.get();
+      } finally {
+        writing.unlock();
+      }
+    });
   }
 
   /** Waits for running transactions. Only the first call runs {@code release}. */

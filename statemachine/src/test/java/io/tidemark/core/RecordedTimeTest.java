@@ -66,12 +66,11 @@ final class RecordedTimeTest {
 
   private static <K extends Comparable<? super K>, V> List<V> rows(
       TestCluster cluster, TableId<K, V> table) {
-    return cluster.store.read(
-        view -> {
-          List<V> rows = new ArrayList<>();
-          view.table(table).scanAll((_, row) -> rows.add(row));
-          return rows;
-        });
+    return cluster.store.read(view -> {
+      List<V> rows = new ArrayList<>();
+      view.table(table).scanAll((_, row) -> rows.add(row));
+      return rows;
+    });
   }
 
   private long lastEventMillis() {

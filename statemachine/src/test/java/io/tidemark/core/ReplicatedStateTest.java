@@ -112,10 +112,8 @@ final class ReplicatedStateTest {
         assertThrows(
             BrokenInvariantException.class,
             () ->
-                store.writeOnly(
-                    tables ->
-                        ReplicatedState.changeMembers(
-                            tables, wrong, Membership.ofVoters(Set.of()))));
+                store.writeOnly(tables ->
+                    ReplicatedState.changeMembers(tables, wrong, Membership.ofVoters(Set.of()))));
       }
       store.writeOnly(
           tables -> ReplicatedState.apply(tables, new LogPosition(3, 12), new Entry(List.of())));
@@ -156,13 +154,12 @@ final class ReplicatedStateTest {
                     instanceof WindowOutcome.WorkerClaimed(WorkerKey worker, TimeWindow w)) {
                   Map<IncarnationNumber, TimeWindow> held =
                       workers.computeIfAbsent(worker, key -> new TreeMap<>());
-                  held.forEach(
-                      (other, window) ->
-                          assertTrue(
-                              other.equals(reply.incarnation())
-                                  || window.endMillis() <= w.startMillis()
-                                  || window.startMillis() >= w.endMillis(),
-                              worker + ": " + window + " of " + other + " and " + w));
+                  held.forEach((other, window) ->
+                      assertTrue(
+                          other.equals(reply.incarnation())
+                              || window.endMillis() <= w.startMillis()
+                              || window.startMillis() >= w.endMillis(),
+                          worker + ": " + window + " of " + other + " and " + w));
                   held.put(reply.incarnation(), w);
                 }
                 if (reply.outcome() instanceof WindowOutcome.WorkerReleased) {

@@ -223,71 +223,68 @@ public final class TestCluster {
   /** Sets the feature level, as in a cluster formed by an older version. */
   public void changeFeatureLevel(int level) {
     ClusterRecord c = cluster();
-    corrupt(
-        tables ->
-            tables.putCluster(
-                new ClusterRecord(
-                    c.clusterId(),
-                    c.epoch(),
-                    level,
-                    c.applied(),
-                    c.replicatedTimeMillis(),
-                    c.nextIncarnation(),
-                    c.nextNamespaceNumber(),
-                    c.rows(),
-                    c.rowsMax(),
-                    c.members(),
-                    c.clockMillis(),
-                    c.current(),
-                    c.secret(),
-                    c.lineage(),
-                    EpochFloor.NONE)));
+    corrupt(tables ->
+        tables.putCluster(
+            new ClusterRecord(
+                c.clusterId(),
+                c.epoch(),
+                level,
+                c.applied(),
+                c.replicatedTimeMillis(),
+                c.nextIncarnation(),
+                c.nextNamespaceNumber(),
+                c.rows(),
+                c.rowsMax(),
+                c.members(),
+                c.clockMillis(),
+                c.current(),
+                c.secret(),
+                c.lineage(),
+                EpochFloor.NONE)));
   }
 
   public void changeNextIncarnation(long next) {
     ClusterRecord c = cluster();
-    corrupt(
-        tables ->
-            tables.putCluster(
-                new ClusterRecord(
-                    c.clusterId(),
-                    c.epoch(),
-                    c.featureLevel(),
-                    c.applied(),
-                    c.replicatedTimeMillis(),
-                    next,
-                    c.nextNamespaceNumber(),
-                    c.rows(),
-                    c.rowsMax(),
-                    c.members(),
-                    c.clockMillis(),
-                    c.current(),
-                    c.secret(),
-                    c.lineage(),
-                    EpochFloor.NONE)));
+    corrupt(tables ->
+        tables.putCluster(
+            new ClusterRecord(
+                c.clusterId(),
+                c.epoch(),
+                c.featureLevel(),
+                c.applied(),
+                c.replicatedTimeMillis(),
+                next,
+                c.nextNamespaceNumber(),
+                c.rows(),
+                c.rowsMax(),
+                c.members(),
+                c.clockMillis(),
+                c.current(),
+                c.secret(),
+                c.lineage(),
+                EpochFloor.NONE)));
   }
 
   private void changeCluster(long rows, long rowsMax) {
     ClusterRecord c = cluster();
-    corrupt(
-        tables ->
-            tables.putCluster(
-                new ClusterRecord(
-                    c.clusterId(),
-                    c.epoch(),
-                    c.featureLevel(),
-                    c.applied(),
-                    c.replicatedTimeMillis(),
-                    c.nextIncarnation(),
-                    c.nextNamespaceNumber(),
-                    rows,
-                    rowsMax,
-                    c.members(),
-                    c.clockMillis(),
-                    c.current(),
-                    c.secret(),
-                    c.lineage(),
-                    EpochFloor.NONE)));
+    corrupt(tables ->
+        tables.putCluster(
+            new ClusterRecord(
+                c.clusterId(),
+                c.epoch(),
+                c.featureLevel(),
+                c.applied(),
+                c.replicatedTimeMillis(),
+                c.nextIncarnation(),
+                c.nextNamespaceNumber(),
+                rows,
+                rowsMax,
+                c.members(),
+                c.clockMillis(),
+                c.current(),
+                c.secret(),
+                c.lineage(),
+                EpochFloor.NONE)));
   }
 
   public static void assertRejected(RejectionReason reason, Outcome outcome) {
@@ -305,13 +302,12 @@ public final class TestCluster {
 
   /** The number of rows that count towards the cluster's row limit. */
   private long rows() {
-    return store.read(
-        view ->
-            Schema.CURRENT.tables().stream()
-                .map(TableEncoding::id)
-                .filter(id -> !id.hasBudget())
-                .mapToLong(id -> view.table(id).rows())
-                .sum());
+    return store.read(view ->
+        Schema.CURRENT.tables().stream()
+            .map(TableEncoding::id)
+            .filter(id -> !id.hasBudget())
+            .mapToLong(id -> view.table(id).rows())
+            .sum());
   }
 
   public Map<String, String> dump() {

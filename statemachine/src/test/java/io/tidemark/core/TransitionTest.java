@@ -62,10 +62,9 @@ final class TransitionTest {
               Entry entry = traffic.nextEntry();
               State before = State.of(store);
               LogPosition refusedAt = traffic.nextPosition();
-              store.writeOnly(
-                  tables ->
-                      ReplicatedState.apply(
-                          tables, refusedAt, entry, TransitionTest::rejectAfterWriting));
+              store.writeOnly(tables ->
+                  ReplicatedState.apply(
+                      tables, refusedAt, entry, TransitionTest::rejectAfterWriting));
               assertEquals(before, State.of(store), () -> "after " + entry);
               LogPosition position = traffic.nextPosition();
               traffic.learn(store.write(tables -> ReplicatedState.apply(tables, position, entry)));
@@ -109,39 +108,35 @@ final class TransitionTest {
     assertInstanceOf(Rejected.class, replies.getLast().outcome());
     assertTrue(
         cluster
-            .find(
-                view ->
-                    view.table(NamespaceRecord.TABLE)
-                        .get(new NamespaceKey(TenantId.DEFAULT, ORDERS)))
+            .find(view ->
+                view.table(NamespaceRecord.TABLE).get(new NamespaceKey(TenantId.DEFAULT, ORDERS)))
             .isPresent());
   }
 
   @Test
   void aTableOfALaterFeatureLevelCanHaveNoRowsYet() {
     try (MemoryStore store = new MemoryStore(Notes.SCHEMA)) {
-      store.writeOnly(
-          tables -> {
-            Transition transition = new Transition(ClusterRecord.genesis("c"), tables);
-            assertThrows(BrokenInvariantException.class, () -> write(transition, "too soon"));
-          });
+      store.writeOnly(tables -> {
+        Transition transition = new Transition(ClusterRecord.genesis("c"), tables);
+        assertThrows(BrokenInvariantException.class, () -> write(transition, "too soon"));
+      });
     }
   }
 
   @Test
   void aTableWithItsOwnRowBudgetFillsUpIndependently() {
     try (MemoryStore store = new MemoryStore(Notes.SCHEMA)) {
-      store.writeOnly(
-          tables -> {
-            Transition transition = new Transition(ClusterRecord.genesis("c"), tables);
-            transition.raiseFeatureLevel(Notes.TABLE.featureLevel());
-            for (int i = 0; i < Notes.TABLE.rowsMax() / 5 * 4; i++) {
-              assertFalse(transition.isNearlyFull(Notes.TABLE));
-              write(transition, "note-" + i);
-            }
-            assertTrue(transition.isNearlyFull(Notes.TABLE));
-            transition.finish(LogPosition.NOTHING);
-            assertEquals(0, tables.cluster().rows(), "rows that share the cluster's limit");
-          });
+      store.writeOnly(tables -> {
+        Transition transition = new Transition(ClusterRecord.genesis("c"), tables);
+        transition.raiseFeatureLevel(Notes.TABLE.featureLevel());
+        for (int i = 0; i < Notes.TABLE.rowsMax() / 5 * 4; i++) {
+          assertFalse(transition.isNearlyFull(Notes.TABLE));
+          write(transition, "note-" + i);
+        }
+        assertTrue(transition.isNearlyFull(Notes.TABLE));
+        transition.finish(LogPosition.NOTHING);
+        assertEquals(0, tables.cluster().rows(), "rows that share the cluster's limit");
+      });
     }
   }
 
@@ -178,10 +173,8 @@ final class TransitionTest {
             command);
     return cluster
         .store
-        .write(
-            tables ->
-                CompositeCommands.apply(
-                    tables, cluster.nextPosition(), new Entry(List.of(envelope))))
+        .write(tables ->
+            CompositeCommands.apply(tables, cluster.nextPosition(), new Entry(List.of(envelope))))
         .getFirst()
         .outcome();
   }

@@ -153,16 +153,9 @@ final class AccessSamples {
   static List<Command> everyEnumName(int level) {
     return java.util.stream.Stream.concat(
             Arrays.stream(Role.values())
-                .<Command>map(
-                    role ->
-                        new AccessCommand.CreateKey(
-                            KEY,
-                            SECRET,
-                            "",
-                            new Grants(List.of(new Grant(role))),
-                            List.of(),
-                            0,
-                            0)),
+                .<Command>map(role ->
+                    new AccessCommand.CreateKey(
+                        KEY, SECRET, "", new Grants(List.of(new Grant(role))), List.of(), 0, 0)),
             Arrays.stream(AccessMode.values()).<Command>map(AccessCommand.SetAccessMode::new))
         .filter(command -> command.featureLevel() == level)
         .toList();

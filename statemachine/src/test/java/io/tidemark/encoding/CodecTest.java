@@ -30,11 +30,9 @@ class CodecTest {
   @Test
   void fieldsThatWereAppendedTogetherAreWrittenTogether() {
     Codec<Inner> codec =
-        Codec.array(
-            f ->
-                new Inner(
-                    f.optional(NUMBER, Inner::first, 0L),
-                    f.withPrevious(NUMBER, Inner::second, 0L)));
+        Codec.array(f ->
+            new Inner(
+                f.optional(NUMBER, Inner::first, 0L), f.withPrevious(NUMBER, Inner::second, 0L)));
     assertStored("80", codec, new Inner(0, 0));
     assertStored("820100", codec, new Inner(1, 0));
     assertStored("820002", codec, new Inner(0, 2));

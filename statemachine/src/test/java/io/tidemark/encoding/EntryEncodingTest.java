@@ -20,11 +20,10 @@ final class EntryEncodingTest {
 
   @Test
   void anEntryRoundTrips() {
-    forAll(
-        any -> {
-          Entry entry = new AnyValue(any.seed()).entry();
-          assertEquals(entry, EntryEncoding.decode(EntryEncoding.encode(entry)));
-        });
+    forAll(any -> {
+      Entry entry = new AnyValue(any.seed()).entry();
+      assertEquals(entry, EntryEncoding.decode(EntryEncoding.encode(entry)));
+    });
   }
 
   @Test
@@ -61,37 +60,36 @@ final class EntryEncodingTest {
   void fieldsThatALaterVersionAppendedAreSkipped() {
     Entry entry = new Entry(List.of(Samples.envelope(new IncarnationCommand.ReportClock())));
     byte[] appended =
-        CborWriter.encode(
-            out ->
-                out.open()
-                    .number(1)
-                    .open()
-                    .open()
-                    .text("n3")
-                    .number(77)
-                    .number(1_800_000_000_001L)
-                    .number(-1_234_567_890_123L)
-                    .text("acme")
-                    .text("alice@example.com")
-                    .text("req-01")
-                    .number(1)
-                    .open()
-                    .text("clock")
-                    .text("a field of the command")
-                    .close()
-                    .text("a field of the envelope")
-                    .open()
-                    .open()
-                    .nullValue()
-                    .close()
-                    .close()
-                    .close()
-                    .close()
-                    .open() // No clock readings.
-                    .close()
-                    .number(0) // No lead.
-                    .text("a field of the entry")
-                    .close());
+        CborWriter.encode(out ->
+            out.open()
+                .number(1)
+                .open()
+                .open()
+                .text("n3")
+                .number(77)
+                .number(1_800_000_000_001L)
+                .number(-1_234_567_890_123L)
+                .text("acme")
+                .text("alice@example.com")
+                .text("req-01")
+                .number(1)
+                .open()
+                .text("clock")
+                .text("a field of the command")
+                .close()
+                .text("a field of the envelope")
+                .open()
+                .open()
+                .nullValue()
+                .close()
+                .close()
+                .close()
+                .close()
+                .open() // No clock readings.
+                .close()
+                .number(0) // No lead.
+                .text("a field of the entry")
+                .close());
     assertEquals(entry, EntryEncoding.decode(appended));
   }
 

@@ -154,31 +154,30 @@ final class GoldenFilesTest {
   @Test
   void aCommandOfALaterVersionIsReadAsUnrecognized() throws IOException {
     byte[] bytes =
-        CborWriter.encode(
-            out ->
-                out.open()
-                    .number(1)
-                    .open()
-                    .open()
-                    .text("n3")
-                    .number(77)
-                    .number(5)
-                    .number(6)
-                    .text("acme")
-                    .text("")
-                    .text("")
-                    .number(2)
-                    .open()
-                    .text("teleport")
-                    .open()
-                    .number(1)
-                    .nullValue()
-                    .close()
-                    .flag(true)
-                    .close()
-                    .close()
-                    .close()
-                    .close());
+        CborWriter.encode(out ->
+            out.open()
+                .number(1)
+                .open()
+                .open()
+                .text("n3")
+                .number(77)
+                .number(5)
+                .number(6)
+                .text("acme")
+                .text("")
+                .text("")
+                .number(2)
+                .open()
+                .text("teleport")
+                .open()
+                .number(1)
+                .nullValue()
+                .close()
+                .flag(true)
+                .close()
+                .close()
+                .close()
+                .close());
     byte[] stored =
         stored(UNKNOWN_COMMAND, GoldenFile.diagnosticOf(bytes), HexFormat.of().formatHex(bytes));
     assertArrayEquals(stored, bytes);

@@ -174,9 +174,8 @@ final class RegisterSamples {
     List<ImportRow> rows =
         Stream.of(CORRECTING, DETAILS.withStatedDate(DocumentDetails.UNKNOWN_DATE))
             .map(details -> new ForeignValue(LABEL, PERIOD, 347, details))
-            .map(
-                value ->
-                    new ImportRow(value, 5, "order-17", "", ImportRow.State.CANCELLED, "returned"))
+            .map(value ->
+                new ImportRow(value, 5, "order-17", "", ImportRow.State.CANCELLED, "returned"))
             .toList();
     SequenceRule restricted =
         SequenceRule.DEFAULT

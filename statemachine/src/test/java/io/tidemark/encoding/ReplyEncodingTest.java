@@ -16,14 +16,13 @@ final class ReplyEncodingTest {
 
   @Test
   void repliesRoundTrip() {
-    forAll(
-        any -> {
-          long seed = any.seed();
-          List<Reply> replies = new AnyValue(seed).replies();
-          byte[] bytes = ReplyEncoding.encode(replies);
-          assertEquals(replies, ReplyEncoding.decode(bytes));
-          assertArrayEquals(bytes, ReplyEncoding.encode(new AnyValue(seed).replies()));
-        });
+    forAll(any -> {
+      long seed = any.seed();
+      List<Reply> replies = new AnyValue(seed).replies();
+      byte[] bytes = ReplyEncoding.encode(replies);
+      assertEquals(replies, ReplyEncoding.decode(bytes));
+      assertArrayEquals(bytes, ReplyEncoding.encode(new AnyValue(seed).replies()));
+    });
   }
 
   @Test

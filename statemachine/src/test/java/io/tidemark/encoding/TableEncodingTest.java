@@ -31,17 +31,16 @@ final class TableEncodingTest {
 
   @Test
   void rowsRoundTrip() {
-    forAll(
-        any -> {
-          AnyValue values = new AnyValue(any.seed());
-          checkRow(TableEncoding.NAMESPACES, values.namespaceKey(), values.namespaceRecord());
-          checkRow(TableEncoding.LINES, values.lineKey(), values.lineRecord());
-          checkRow(TableEncoding.RANGES, values.rangeKey(), values.rangeRecord());
-          checkRow(TableEncoding.INCARNATIONS, values.incarnation(), values.incarnationRecord());
-          checkRow(TableEncoding.WORKERS, values.worker(), values.workerRecord());
-          ClusterRecord cluster = values.clusterRecord();
-          assertEquals(cluster, RecordEncoding.decodeCluster(RecordEncoding.encode(cluster)));
-        });
+    forAll(any -> {
+      AnyValue values = new AnyValue(any.seed());
+      checkRow(TableEncoding.NAMESPACES, values.namespaceKey(), values.namespaceRecord());
+      checkRow(TableEncoding.LINES, values.lineKey(), values.lineRecord());
+      checkRow(TableEncoding.RANGES, values.rangeKey(), values.rangeRecord());
+      checkRow(TableEncoding.INCARNATIONS, values.incarnation(), values.incarnationRecord());
+      checkRow(TableEncoding.WORKERS, values.worker(), values.workerRecord());
+      ClusterRecord cluster = values.clusterRecord();
+      assertEquals(cluster, RecordEncoding.decodeCluster(RecordEncoding.encode(cluster)));
+    });
   }
 
   @Test

@@ -86,33 +86,30 @@ class CopiedTextTest {
 
   @Test
   void aNumberWithGroupedDigitsIsParsedToItsValue() {
-    forAll(
-        any -> {
-          long number = any.longIn(0, Long.MAX_VALUE);
-          String grouped = "%,d".formatted(number);
-          Set<String> numbers = CopiedText.numbers(grouped);
-          assertTrue(numbers.contains(Long.toString(number)), grouped);
-          assertTrue(numbers.size() == 1 || grouped.matches("\\d{1,3},000"), grouped);
-          assertEquals(Set.of(Long.toString(number)), CopiedText.numbers(grouped + ".00"));
-        });
+    forAll(any -> {
+      long number = any.longIn(0, Long.MAX_VALUE);
+      String grouped = "%,d".formatted(number);
+      Set<String> numbers = CopiedText.numbers(grouped);
+      assertTrue(numbers.contains(Long.toString(number)), grouped);
+      assertTrue(numbers.size() == 1 || grouped.matches("\\d{1,3},000"), grouped);
+      assertEquals(Set.of(Long.toString(number)), CopiedText.numbers(grouped + ".00"));
+    });
   }
 
   @Test
   void anyTextIsAcceptedAndValidIdsAreUnchanged() {
-    forAll(
-        any -> {
-          String text = any.text(60);
-          long random = any.longValue();
-          long more = any.longValue();
+    forAll(any -> {
+      String text = any.text(60);
+      long random = any.longValue();
+      long more = any.longValue();
 
-          List<String> forms = CopiedText.forms(text);
-          forms.forEach(CopiedText::numbers);
-          assertTrue(forms.size() <= text.length() + 1, text);
-          for (String id :
-              List.of(NanoIdText.format(random, more), UuidText.format(random, more))) {
-            assertEquals(List.of(id), CopiedText.forms(id));
-          }
-        });
+      List<String> forms = CopiedText.forms(text);
+      forms.forEach(CopiedText::numbers);
+      assertTrue(forms.size() <= text.length() + 1, text);
+      for (String id : List.of(NanoIdText.format(random, more), UuidText.format(random, more))) {
+        assertEquals(List.of(id), CopiedText.forms(id));
+      }
+    });
   }
 
   @Test

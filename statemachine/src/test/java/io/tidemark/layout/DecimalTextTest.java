@@ -13,20 +13,18 @@ class DecimalTextTest {
 
   @Test
   void everyValueRoundTrips() {
-    forAll(
-        any -> {
-          long value = any.longIn(0, Long.MAX_VALUE);
-          assertEquals(OptionalLong.of(value), DecimalText.parse(DecimalText.format(value)));
-        });
+    forAll(any -> {
+      long value = any.longIn(0, Long.MAX_VALUE);
+      assertEquals(OptionalLong.of(value), DecimalText.parse(DecimalText.format(value)));
+    });
   }
 
   @Test
   void writingBytesMatchesFormatting() {
-    forAll(
-        any -> {
-          long value = any.longIn(0, Long.MAX_VALUE);
-          assertWritten(value);
-        });
+    forAll(any -> {
+      long value = any.longIn(0, Long.MAX_VALUE);
+      assertWritten(value);
+    });
   }
 
   @Test

@@ -29,77 +29,72 @@ class IdRecognizerTest {
 
   @Test
   void aUuid7RevealsItsIncarnation() {
-    forAll(
-        any -> {
-          long millis = any.longIn(0, MILLIS_MAX);
-          int counter = any.intIn(0, COUNTER_MAX);
-          int incarnation = any.intIn(0, INCARNATION_MAX);
-          int random = any.intIn(0, (1 << 24) - 1);
+    forAll(any -> {
+      long millis = any.longIn(0, MILLIS_MAX);
+      int counter = any.intIn(0, COUNTER_MAX);
+      int incarnation = any.intIn(0, INCARNATION_MAX);
+      int random = any.intIn(0, (1 << 24) - 1);
 
-          String text =
-              UuidText.format(
-                  Uuid7Layout.most(millis, counter),
-                  Uuid7Layout.least(counter, instanceField.encode(incarnation), random));
+      String text =
+          UuidText.format(
+              Uuid7Layout.most(millis, counter),
+              Uuid7Layout.least(counter, instanceField.encode(incarnation), random));
 
-          assertEquals(
-              List.of(new Uuid7Id(millis, counter, incarnation, random)),
-              recognizer.readings(text));
-        });
+      assertEquals(
+          List.of(new Uuid7Id(millis, counter, incarnation, random)), recognizer.readings(text));
+    });
   }
 
   @Test
   void aUlidRevealsItsIncarnation() {
-    forAll(
-        any -> {
-          long millis = any.longIn(0, MILLIS_MAX);
-          int counter = any.intIn(0, COUNTER_MAX);
-          int incarnation = any.intIn(0, INCARNATION_MAX);
-          int random = any.intIn(0, (1 << 30) - 1);
+    forAll(any -> {
+      long millis = any.longIn(0, MILLIS_MAX);
+      int counter = any.intIn(0, COUNTER_MAX);
+      int incarnation = any.intIn(0, INCARNATION_MAX);
+      int random = any.intIn(0, (1 << 30) - 1);
 
-          String text =
-              UlidText.format(
-                  UlidLayout.most(millis, counter),
-                  UlidLayout.least(counter, instanceField.encode(incarnation), random));
+      String text =
+          UlidText.format(
+              UlidLayout.most(millis, counter),
+              UlidLayout.least(counter, instanceField.encode(incarnation), random));
 
-          assertEquals(
-              List.of(new UlidId(millis, counter, incarnation, random)), recognizer.readings(text));
-        });
+      assertEquals(
+          List.of(new UlidId(millis, counter, incarnation, random)), recognizer.readings(text));
+    });
   }
 
   @Test
   void aUuid4IsRecognizedByItsVersion() {
-    forAll(
-        any -> {
-          long first = any.longValue();
-          long second = any.longValue();
+    forAll(any -> {
+      long first = any.longValue();
+      long second = any.longValue();
 
-          Bits128 uuid = new Bits128(Uuid4Layout.most(first), Uuid4Layout.least(second));
+      Bits128 uuid = new Bits128(Uuid4Layout.most(first), Uuid4Layout.least(second));
 
-          assertEquals(
-              List.of(new Uuid4Id(uuid)),
-              recognizer.readings(UuidText.format(uuid.most(), uuid.least())));
-        });
+      assertEquals(
+          List.of(new Uuid4Id(uuid)),
+          recognizer.readings(UuidText.format(uuid.most(), uuid.least())));
+    });
   }
 
   @Test
   void digitsMayBeASnowflakeOfEitherWidthOrASequence() {
-    forAll(
-        any -> {
-          long tick = any.longIn(0, (1L << 41) - 1);
-          int worker = any.intIn(0, 1023);
-          int sequence = any.intIn(0, 4095);
+    forAll(any -> {
+      long tick = any.longIn(0, (1L << 41) - 1);
+      int worker = any.intIn(0, 1023);
+      int sequence = any.intIn(0, 4095);
 
-          long id = layout.encode(tick, worker, sequence);
+      long id = layout.encode(tick, worker, sequence);
 
-          List<DecodedId> expected = new ArrayList<>();
-          expected.add(
-              new SnowflakeId(tick, SnowflakeLayout.EPOCH_DEFAULT_MILLIS + tick, worker, sequence));
-          if (id < 1L << 53) {
-            expected.add(new Snowflake53Id(SnowflakeId.of(id, SnowflakeLayout.DEFAULT_53)));
-          }
-          expected.add(new SequenceId(id));
-          assertEquals(expected, recognizer.readings(DecimalText.format(id)));
-        });
+      List<DecodedId> expected = new ArrayList<>();
+      expected.add(
+          new SnowflakeId(tick, SnowflakeLayout.EPOCH_DEFAULT_MILLIS + tick, worker, sequence));
+      if (id < 1L << 53) {
+        expected.add(new Snowflake53Id(SnowflakeId.of(id, SnowflakeLayout.DEFAULT_53)));
+      }
+      expected.add(new SequenceId(id));
+      assertEquals(expected, recognizer.readings(DecimalText.format(id)));
+    });
   }
 
   @Test
@@ -116,23 +111,22 @@ class IdRecognizerTest {
 
   @Test
   void aUuid7IsRecognizedInEveryRenderingAndInATypeid() {
-    forAll(
-        any -> {
-          long millis = any.longIn(0, MILLIS_MAX);
-          int counter = any.intIn(0, COUNTER_MAX);
-          int incarnation = any.intIn(0, INCARNATION_MAX);
+    forAll(any -> {
+      long millis = any.longIn(0, MILLIS_MAX);
+      int counter = any.intIn(0, COUNTER_MAX);
+      int incarnation = any.intIn(0, INCARNATION_MAX);
 
-          long most = Uuid7Layout.most(millis, counter);
-          long least = Uuid7Layout.least(counter, instanceField.encode(incarnation), 1);
-          Uuid7Id expected = new Uuid7Id(millis, counter, incarnation, 1);
+      long most = Uuid7Layout.most(millis, counter);
+      long least = Uuid7Layout.least(counter, instanceField.encode(incarnation), 1);
+      Uuid7Id expected = new Uuid7Id(millis, counter, incarnation, 1);
 
-          for (UuidRendering rendering : UuidRendering.values()) {
-            assertEquals(List.of(expected), recognizer.readings(rendering.format(most, least)));
-          }
-          assertEquals(
-              List.of(new TypeId("order_line", expected)),
-              recognizer.readings(TypeIdText.format("order_line", most, least)));
-        });
+      for (UuidRendering rendering : UuidRendering.values()) {
+        assertEquals(List.of(expected), recognizer.readings(rendering.format(most, least)));
+      }
+      assertEquals(
+          List.of(new TypeId("order_line", expected)),
+          recognizer.readings(TypeIdText.format("order_line", most, least)));
+    });
   }
 
   @Test
@@ -150,30 +144,28 @@ class IdRecognizerTest {
 
   @Test
   void aKsuidAndAnObjectidRevealTheirIncarnation() {
-    forAll(
-        any -> {
-          int counter = any.intIn(0, COUNTER_MAX);
-          int incarnation = any.intIn(0, INCARNATION_MAX);
-          long random = any.longValue();
+    forAll(any -> {
+      int counter = any.intIn(0, COUNTER_MAX);
+      int incarnation = any.intIn(0, INCARNATION_MAX);
+      long random = any.longValue();
 
-          long millis = 1_800_000_000_123L;
-          int instance = instanceField.encode(incarnation);
-          String ksuid =
-              KsuidText.format(
-                  KsuidLayout.seconds(millis),
-                  KsuidLayout.most(millis, counter, instance, random),
-                  random);
-          String objectId =
-              ObjectIdText.format(
-                  ObjectIdLayout.most(millis / 1_000, instance, instanceField.mark()),
-                  ObjectIdLayout.least(instanceField.mark(), counter));
+      long millis = 1_800_000_000_123L;
+      int instance = instanceField.encode(incarnation);
+      String ksuid =
+          KsuidText.format(
+              KsuidLayout.seconds(millis),
+              KsuidLayout.most(millis, counter, instance, random),
+              random);
+      String objectId =
+          ObjectIdText.format(
+              ObjectIdLayout.most(millis / 1_000, instance, instanceField.mark()),
+              ObjectIdLayout.least(instanceField.mark(), counter));
 
-          assertEquals(
-              List.of(new KsuidId(millis, counter, incarnation)), recognizer.readings(ksuid));
-          assertEquals(
-              List.of(new ObjectId(millis / 1_000, counter, incarnation)),
-              recognizer.readings(objectId));
-        });
+      assertEquals(List.of(new KsuidId(millis, counter, incarnation)), recognizer.readings(ksuid));
+      assertEquals(
+          List.of(new ObjectId(millis / 1_000, counter, incarnation)),
+          recognizer.readings(objectId));
+    });
   }
 
   @Test

@@ -19,28 +19,26 @@ class InstanceFieldTest {
 
   @Test
   void aFieldDecodesToItsIncarnationUnderEveryKey() {
-    forAll(
-        any -> {
-          byte[] key = any.bytes(InstanceField.KEY_BYTES, InstanceField.KEY_BYTES);
-          int incarnation = any.intIn(0, NUMBER_MAX);
+    forAll(any -> {
+      byte[] key = any.bytes(InstanceField.KEY_BYTES, InstanceField.KEY_BYTES);
+      int incarnation = any.intIn(0, NUMBER_MAX);
 
-          InstanceField field = new InstanceField(key);
+      InstanceField field = new InstanceField(key);
 
-          assertEquals(incarnation, field.decode(field.encode(incarnation)));
-        });
+      assertEquals(incarnation, field.decode(field.encode(incarnation)));
+    });
   }
 
   @Test
   void aNumberIsTheFieldOfSomeIncarnationUnderEveryKey() {
-    forAll(
-        any -> {
-          byte[] key = any.bytes(InstanceField.KEY_BYTES, InstanceField.KEY_BYTES);
-          int number = any.intIn(0, NUMBER_MAX);
+    forAll(any -> {
+      byte[] key = any.bytes(InstanceField.KEY_BYTES, InstanceField.KEY_BYTES);
+      int number = any.intIn(0, NUMBER_MAX);
 
-          InstanceField field = new InstanceField(key);
+      InstanceField field = new InstanceField(key);
 
-          assertEquals(number, field.encode(field.decode(number)));
-        });
+      assertEquals(number, field.encode(field.decode(number)));
+    });
   }
 
   @Test

@@ -32,78 +32,74 @@ class KsuidTest {
 
   @Test
   void everyFieldRoundTrips() {
-    forAll(
-        any -> {
-          long sinceStart = any.longIn(0, 4_294_967_295_999L);
-          int counter = any.intIn(0, COUNTER_MAX);
-          int instance = any.intIn(0, INSTANCE_MAX);
-          long random = any.longValue();
+    forAll(any -> {
+      long sinceStart = any.longIn(0, 4_294_967_295_999L);
+      int counter = any.intIn(0, COUNTER_MAX);
+      int instance = any.intIn(0, INSTANCE_MAX);
+      long random = any.longValue();
 
-          long millis = START_MILLIS + sinceStart;
-          KsuidText.Parts ksuid = parts(text(millis, counter, instance, random));
+      long millis = START_MILLIS + sinceStart;
+      KsuidText.Parts ksuid = parts(text(millis, counter, instance, random));
 
-          assertEquals(millis, KsuidLayout.millis(ksuid));
-          assertEquals(counter, KsuidLayout.counter(ksuid));
-          assertEquals(instance, KsuidLayout.instance(ksuid));
-        });
+      assertEquals(millis, KsuidLayout.millis(ksuid));
+      assertEquals(counter, KsuidLayout.counter(ksuid));
+      assertEquals(instance, KsuidLayout.instance(ksuid));
+    });
   }
 
   @Test
   void aLaterStampSortsHigherRegardlessOfTheOtherBits() {
-    forAll(
-        any -> {
-          long sinceStart = any.longIn(0, 4_294_967_295_998L);
-          int counter = any.intIn(0, COUNTER_MAX - 1);
-          boolean nextMillisecond = any.booleanValue();
-          int instance = any.intIn(0, INSTANCE_MAX);
-          int otherInstance = any.intIn(0, INSTANCE_MAX);
-          long random = any.longValue();
+    forAll(any -> {
+      long sinceStart = any.longIn(0, 4_294_967_295_998L);
+      int counter = any.intIn(0, COUNTER_MAX - 1);
+      boolean nextMillisecond = any.booleanValue();
+      int instance = any.intIn(0, INSTANCE_MAX);
+      int otherInstance = any.intIn(0, INSTANCE_MAX);
+      long random = any.longValue();
 
-          long millis = START_MILLIS + sinceStart;
-          String earlier = text(millis, counter, instance, random);
-          String later =
-              nextMillisecond
-                  ? text(millis + 1, 0, otherInstance, ~random)
-                  : text(millis, counter + 1, otherInstance, ~random);
+      long millis = START_MILLIS + sinceStart;
+      String earlier = text(millis, counter, instance, random);
+      String later =
+          nextMillisecond
+              ? text(millis + 1, 0, otherInstance, ~random)
+              : text(millis, counter + 1, otherInstance, ~random);
 
-          assertTrue(earlier.compareTo(later) < 0, () -> earlier + " " + later);
-        });
+      assertTrue(earlier.compareTo(later) < 0, () -> earlier + " " + later);
+    });
   }
 
   /** For the seconds that the library can read: from 2014-11 to 2082. */
   @Test
   void theJavaLibraryWritesAndReadsTheSame() {
-    forAll(
-        any -> {
-          long seconds = any.longIn(1 << 24, Integer.MAX_VALUE);
-          long most = any.longValue();
-          long least = any.longValue();
+    forAll(any -> {
+      long seconds = any.longIn(1 << 24, Integer.MAX_VALUE);
+      long most = any.longValue();
+      long least = any.longValue();
 
-          byte[] bytes =
-              ByteBuffer.allocate(20).putInt((int) seconds).putLong(most).putLong(least).array();
-          String text = KsuidText.format(seconds, most, least);
+      byte[] bytes =
+          ByteBuffer.allocate(20).putInt((int) seconds).putLong(most).putLong(least).array();
+      String text = KsuidText.format(seconds, most, least);
 
-          Ksuid reference = Ksuid.fromString(text);
-          assertArrayEquals(bytes, reference.asBytes());
-          assertEquals(reference.toString(), text);
-          assertEquals(
-              Optional.of(new KsuidText.Parts(seconds, new Bits128(most, least))),
-              KsuidText.parse(text));
-        });
+      Ksuid reference = Ksuid.fromString(text);
+      assertArrayEquals(bytes, reference.asBytes());
+      assertEquals(reference.toString(), text);
+      assertEquals(
+          Optional.of(new KsuidText.Parts(seconds, new Bits128(most, least))),
+          KsuidText.parse(text));
+    });
   }
 
   @Test
   void theJavaLibraryReadsOurTime() {
-    forAll(
-        any -> {
-          long sinceStart = any.longIn((1 << 24) * 1_000L, Integer.MAX_VALUE * 1_000L);
-          int counter = any.intIn(0, COUNTER_MAX);
+    forAll(any -> {
+      long sinceStart = any.longIn((1 << 24) * 1_000L, Integer.MAX_VALUE * 1_000L);
+      int counter = any.intIn(0, COUNTER_MAX);
 
-          long millis = START_MILLIS + sinceStart;
-          Ksuid reference = Ksuid.fromString(text(millis, counter, 1, 2));
+      long millis = START_MILLIS + sinceStart;
+      Ksuid reference = Ksuid.fromString(text(millis, counter, 1, 2));
 
-          assertEquals(Instant.ofEpochSecond(millis / 1_000), reference.getInstant());
-        });
+      assertEquals(Instant.ofEpochSecond(millis / 1_000), reference.getInstant());
+    });
   }
 
   /** The example from the reference implementation's documentation. */

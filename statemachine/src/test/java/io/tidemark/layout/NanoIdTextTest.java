@@ -24,33 +24,31 @@ class NanoIdTextTest {
 
   @Test
   void lengthAndAlphabetMatchTheReferenceLibrary() {
-    forAll(
-        any -> {
-          long first = any.longValue();
-          long next = any.longValue();
+    forAll(any -> {
+      long first = any.longValue();
+      long next = any.longValue();
 
-          String text = NanoIdText.format(first, next);
+      String text = NanoIdText.format(first, next);
 
-          assertEquals(NanoIdUtils.DEFAULT_SIZE, text.length());
-          assertTrue(text.chars().allMatch(c -> ALPHABET.contains((char) c)), text);
-          assertTrue(NanoIdText.matches(text));
-        });
+      assertEquals(NanoIdUtils.DEFAULT_SIZE, text.length());
+      assertTrue(text.chars().allMatch(c -> ALPHABET.contains((char) c)), text);
+      assertTrue(NanoIdText.matches(text));
+    });
   }
 
   @Test
   void eachOf126BitsChangesTheText() {
-    forAll(
-        any -> {
-          long first = any.longValue();
-          long next = any.longValue();
-          int bit = any.intIn(0, 63);
-          int nextBit = any.intIn(2, 63);
+    forAll(any -> {
+      long first = any.longValue();
+      long next = any.longValue();
+      int bit = any.intIn(0, 63);
+      int nextBit = any.intIn(2, 63);
 
-          String text = NanoIdText.format(first, next);
+      String text = NanoIdText.format(first, next);
 
-          assertNotEquals(text, NanoIdText.format(first ^ (1L << bit), next));
-          assertNotEquals(text, NanoIdText.format(first, next ^ (1L << nextBit)));
-        });
+      assertNotEquals(text, NanoIdText.format(first ^ (1L << bit), next));
+      assertNotEquals(text, NanoIdText.format(first, next ^ (1L << nextBit)));
+    });
   }
 
   @Test

@@ -26,58 +26,54 @@ class ObjectIdTest {
 
   @Test
   void everyFieldRoundTripsInUpperAndLowerCase() {
-    forAll(
-        any -> {
-          long seconds = any.longIn(0, SECONDS_MAX);
-          int instance = any.intIn(0, INSTANCE_MAX);
-          int mark = any.intIn(0, MARK_MAX);
-          int counter = any.intIn(0, COUNTER_MAX);
+    forAll(any -> {
+      long seconds = any.longIn(0, SECONDS_MAX);
+      int instance = any.intIn(0, INSTANCE_MAX);
+      int mark = any.intIn(0, MARK_MAX);
+      int counter = any.intIn(0, COUNTER_MAX);
 
-          String text = text(seconds, instance, mark, counter);
-          ObjectIdText.Parts id = ObjectIdText.parse(text).orElseThrow();
+      String text = text(seconds, instance, mark, counter);
+      ObjectIdText.Parts id = ObjectIdText.parse(text).orElseThrow();
 
-          assertEquals(Optional.of(id), ObjectIdText.parse(text.toUpperCase(Locale.ROOT)));
-          assertEquals(seconds, ObjectIdLayout.seconds(id));
-          assertEquals(instance, ObjectIdLayout.instance(id));
-          assertEquals(mark, ObjectIdLayout.mark(id));
-          assertEquals(counter, ObjectIdLayout.counter(id));
-        });
+      assertEquals(Optional.of(id), ObjectIdText.parse(text.toUpperCase(Locale.ROOT)));
+      assertEquals(seconds, ObjectIdLayout.seconds(id));
+      assertEquals(instance, ObjectIdLayout.instance(id));
+      assertEquals(mark, ObjectIdLayout.mark(id));
+      assertEquals(counter, ObjectIdLayout.counter(id));
+    });
   }
 
   @Test
   void theMongodbLibraryReadsTheSameTimeAndWritesTheSameText() {
-    forAll(
-        any -> {
-          long seconds = any.longIn(0, SECONDS_MAX);
-          int instance = any.intIn(0, INSTANCE_MAX);
-          int mark = any.intIn(0, MARK_MAX);
-          int counter = any.intIn(0, COUNTER_MAX);
+    forAll(any -> {
+      long seconds = any.longIn(0, SECONDS_MAX);
+      int instance = any.intIn(0, INSTANCE_MAX);
+      int mark = any.intIn(0, MARK_MAX);
+      int counter = any.intIn(0, COUNTER_MAX);
 
-          String text = text(seconds, instance, mark, counter);
-          ObjectId reference = new ObjectId(text);
+      String text = text(seconds, instance, mark, counter);
+      ObjectId reference = new ObjectId(text);
 
-          assertEquals(Instant.ofEpochSecond(seconds), reference.getDate().toInstant());
-          assertEquals(text, reference.toHexString());
-          byte[] bytes = reference.toByteArray();
-          assertEquals(
-              counter, (bytes[9] & 0xFF) << 16 | (bytes[10] & 0xFF) << 8 | (bytes[11] & 0xFF));
-        });
+      assertEquals(Instant.ofEpochSecond(seconds), reference.getDate().toInstant());
+      assertEquals(text, reference.toHexString());
+      byte[] bytes = reference.toByteArray();
+      assertEquals(counter, (bytes[9] & 0xFF) << 16 | (bytes[10] & 0xFF) << 8 | (bytes[11] & 0xFF));
+    });
   }
 
   @Test
   void aLaterStampSortsHigherWithinOneProcess() {
-    forAll(
-        any -> {
-          long seconds = any.longIn(0, SECONDS_MAX - 1);
-          int counter = any.intIn(0, COUNTER_MAX - 1);
-          int instance = any.intIn(0, INSTANCE_MAX);
-          int mark = any.intIn(0, MARK_MAX);
+    forAll(any -> {
+      long seconds = any.longIn(0, SECONDS_MAX - 1);
+      int counter = any.intIn(0, COUNTER_MAX - 1);
+      int instance = any.intIn(0, INSTANCE_MAX);
+      int mark = any.intIn(0, MARK_MAX);
 
-          String earlier = text(seconds, instance, mark, counter);
+      String earlier = text(seconds, instance, mark, counter);
 
-          assertTrue(earlier.compareTo(text(seconds, instance, mark, counter + 1)) < 0);
-          assertTrue(earlier.compareTo(text(seconds + 1, instance, mark, 0)) < 0);
-        });
+      assertTrue(earlier.compareTo(text(seconds, instance, mark, counter + 1)) < 0);
+      assertTrue(earlier.compareTo(text(seconds + 1, instance, mark, 0)) < 0);
+    });
   }
 
   @Test

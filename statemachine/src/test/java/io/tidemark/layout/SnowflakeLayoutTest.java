@@ -31,108 +31,102 @@ class SnowflakeLayoutTest {
 
   @Test
   void everyPartRoundTripsAndNoIdIsNegative() {
-    forAll(
-        any -> {
-          SnowflakeLayout layout = any.value(() -> layout(any));
-          long anyTick = any.longValue();
-          int anyWorker = any.intValue();
-          int anySequence = any.intValue();
+    forAll(any -> {
+      SnowflakeLayout layout = any.value(() -> layout(any));
+      long anyTick = any.longValue();
+      int anyWorker = any.intValue();
+      int anySequence = any.intValue();
 
-          long tick = anyTick & (layout.tickEnd() - 1);
-          int worker = anyWorker & ((1 << layout.workerBits()) - 1);
-          int sequence = anySequence & ((1 << layout.sequenceBits()) - 1);
-          long id = layout.encode(tick, worker, sequence);
+      long tick = anyTick & (layout.tickEnd() - 1);
+      int worker = anyWorker & ((1 << layout.workerBits()) - 1);
+      int sequence = anySequence & ((1 << layout.sequenceBits()) - 1);
+      long id = layout.encode(tick, worker, sequence);
 
-          assertTrue(id >= 0);
-          assertEquals(tick, layout.tick(id));
-          assertEquals(worker, layout.worker(id));
-          assertEquals(sequence, layout.sequence(id));
-        });
+      assertTrue(id >= 0);
+      assertEquals(tick, layout.tick(id));
+      assertEquals(worker, layout.worker(id));
+      assertEquals(sequence, layout.sequence(id));
+    });
   }
 
   @Test
   void aPartThatDoesNotFitIsRefusedWhateverTheLayout() {
-    forAll(
-        any -> {
-          SnowflakeLayout layout = any.value(() -> layout(any));
-          int workerEnd = 1 << layout.workerBits();
-          int sequenceEnd = 1 << layout.sequenceBits();
+    forAll(any -> {
+      SnowflakeLayout layout = any.value(() -> layout(any));
+      int workerEnd = 1 << layout.workerBits();
+      int sequenceEnd = 1 << layout.sequenceBits();
 
-          assertThrows(IllegalArgumentException.class, () -> layout.encode(layout.tickEnd(), 0, 0));
-          assertThrows(IllegalArgumentException.class, () -> layout.encode(0, workerEnd, 0));
-          assertThrows(IllegalArgumentException.class, () -> layout.encode(0, 0, sequenceEnd));
-          assertThrows(IllegalArgumentException.class, () -> layout.encode(-1, 0, 0));
-          assertThrows(IllegalArgumentException.class, () -> layout.encode(0, -1, 0));
-          assertThrows(IllegalArgumentException.class, () -> layout.encode(0, 0, -1));
-          assertEquals(
-              Long.MAX_VALUE, layout.encode(layout.tickEnd() - 1, workerEnd - 1, sequenceEnd - 1));
-        });
+      assertThrows(IllegalArgumentException.class, () -> layout.encode(layout.tickEnd(), 0, 0));
+      assertThrows(IllegalArgumentException.class, () -> layout.encode(0, workerEnd, 0));
+      assertThrows(IllegalArgumentException.class, () -> layout.encode(0, 0, sequenceEnd));
+      assertThrows(IllegalArgumentException.class, () -> layout.encode(-1, 0, 0));
+      assertThrows(IllegalArgumentException.class, () -> layout.encode(0, -1, 0));
+      assertThrows(IllegalArgumentException.class, () -> layout.encode(0, 0, -1));
+      assertEquals(
+          Long.MAX_VALUE, layout.encode(layout.tickEnd() - 1, workerEnd - 1, sequenceEnd - 1));
+    });
   }
 
   @Test
   void aLaterTickGivesALargerIdWhateverTheWorker() {
-    forAll(
-        any -> {
-          SnowflakeLayout layout = any.value(() -> layout(any));
-          long tick = any.longIn(0, 4_000_000_000L);
+    forAll(any -> {
+      SnowflakeLayout layout = any.value(() -> layout(any));
+      long tick = any.longIn(0, 4_000_000_000L);
 
-          int workerMax = (1 << layout.workerBits()) - 1;
-          int sequenceMax = (1 << layout.sequenceBits()) - 1;
+      int workerMax = (1 << layout.workerBits()) - 1;
+      int sequenceMax = (1 << layout.sequenceBits()) - 1;
 
-          assertTrue(layout.encode(tick, workerMax, sequenceMax) < layout.encode(tick + 1, 0, 0));
-        });
+      assertTrue(layout.encode(tick, workerMax, sequenceMax) < layout.encode(tick + 1, 0, 0));
+    });
   }
 
   @Test
   void theTickOfAnInstantContainsThatInstant() {
-    forAll(
-        any -> {
-          SnowflakeLayout layout = any.value(() -> layout(any));
-          long moment = any.longIn(-4_000_000_000_000L, 8_000_000_000_000L);
+    forAll(any -> {
+      SnowflakeLayout layout = any.value(() -> layout(any));
+      long moment = any.longIn(-4_000_000_000_000L, 8_000_000_000_000L);
 
-          long tick = layout.tickAt(moment);
+      long tick = layout.tickAt(moment);
 
-          assertTrue(layout.millisAt(tick) <= moment);
-          assertTrue(moment < layout.millisAt(tick + 1));
-        });
+      assertTrue(layout.millisAt(tick) <= moment);
+      assertTrue(moment < layout.millisAt(tick + 1));
+    });
   }
 
   @Test
   void tsidCreatorReadsTheSameTime() {
-    forAll(
-        any -> {
-          long tick = any.longIn(0, (1L << 41) - 1);
-          int worker = any.intIn(0, 1023);
-          int sequence = any.intIn(0, 4095);
+    forAll(any -> {
+      long tick = any.longIn(0, (1L << 41) - 1);
+      int worker = any.intIn(0, 1023);
+      int sequence = any.intIn(0, 4095);
 
-          Tsid reference = Tsid.from(DEFAULT.encode(tick, worker, sequence));
+      Tsid reference = Tsid.from(DEFAULT.encode(tick, worker, sequence));
 
-          assertEquals(Instant.ofEpochMilli(DEFAULT.millisAt(tick)), reference.getInstant(EPOCH));
-        });
+      assertEquals(Instant.ofEpochMilli(DEFAULT.millisAt(tick)), reference.getInstant(EPOCH));
+    });
   }
 
   @Test
   void anIdFromTsidCreatorDecodesToItsTimeAndNode() {
-    forAll(
-        any -> {
-          long tick = any.longIn(0, (1L << 41) - 1);
-          int node = any.intIn(0, 1023);
+    forAll(any -> {
+      long tick = any.longIn(0, (1L << 41) - 1);
+      int node = any.intIn(0, 1023);
 
-          long millis = DEFAULT.millisAt(tick);
-          long id =
-              TsidFactory.builder()
-                  .withNodeBits(10)
-                  .withNode(node)
-                  .withCustomEpoch(EPOCH)
-                  .withTimeFunction(() -> millis)
-                  .build()
-                  .create()
-                  .toLong();
+      long millis = DEFAULT.millisAt(tick);
+      long id =
+          TsidFactory.builder()
+              .withNodeBits(10)
+              .withNode(node)
+              .withCustomEpoch(EPOCH)
+              .withTimeFunction(() -> millis)
+              .build()
+              .create()
+              .toLong();
 
-          assertEquals(tick, DEFAULT.tick(id));
-          assertEquals(node, DEFAULT.worker(id));
-          assertEquals(id, DEFAULT.encode(tick, node, DEFAULT.sequence(id)));
-        });
+      assertEquals(tick, DEFAULT.tick(id));
+      assertEquals(node, DEFAULT.worker(id));
+      assertEquals(id, DEFAULT.encode(tick, node, DEFAULT.sequence(id)));
+    });
   }
 
   @Test
@@ -144,15 +138,14 @@ class SnowflakeLayoutTest {
 
   @Test
   void ticksAreAlignedTo1970AndCountedFromTheEpoch() {
-    forAll(
-        any -> {
-          SnowflakeLayout layout = any.value(() -> layout(any));
-          long moment = any.longIn(0, 8_000_000_000_000L);
+    forAll(any -> {
+      SnowflakeLayout layout = any.value(() -> layout(any));
+      long moment = any.longIn(0, 8_000_000_000_000L);
 
-          assertEquals(
-              Math.floorDiv(moment, (long) layout.timeUnitMillis()),
-              layout.epochTick() + layout.tickAt(moment));
-        });
+      assertEquals(
+          Math.floorDiv(moment, (long) layout.timeUnitMillis()),
+          layout.epochTick() + layout.tickAt(moment));
+    });
   }
 
   @Test
@@ -166,16 +159,15 @@ class SnowflakeLayoutTest {
   /** As {@code allocate} of the library: seconds, then worker, then sequence. */
   @Test
   void theBaiduLayoutHas28BitsOfSeconds() {
-    forAll(
-        any -> {
-          long tick = any.longIn(0, (1L << 28) - 1);
-          int worker = any.intIn(0, (1 << 22) - 1);
-          int sequence = any.intIn(0, 8_191);
+    forAll(any -> {
+      long tick = any.longIn(0, (1L << 28) - 1);
+      int worker = any.intIn(0, (1 << 22) - 1);
+      int sequence = any.intIn(0, 8_191);
 
-          assertEquals(
-              tick << 35 | (long) worker << 13 | sequence,
-              SnowflakePreset.BAIDU.layout().encode(tick, worker, sequence));
-        });
+      assertEquals(
+          tick << 35 | (long) worker << 13 | sequence,
+          SnowflakePreset.BAIDU.layout().encode(tick, worker, sequence));
+    });
   }
 
   private static Instant exhaustion(SnowflakePreset preset) {
@@ -198,31 +190,29 @@ class SnowflakeLayoutTest {
   /** As {@code toID} of the library: time, then sequence, then machine. */
   @Test
   void aSonyflakeHasTheMachineLast() {
-    forAll(
-        any -> {
-          long tick = any.longIn(0, (1L << 39) - 1);
-          int machine = any.intIn(0, 65_535);
-          int sequence = any.intIn(0, 255);
+    forAll(any -> {
+      long tick = any.longIn(0, (1L << 39) - 1);
+      int machine = any.intIn(0, 65_535);
+      int sequence = any.intIn(0, 255);
 
-          assertEquals(
-              tick << 24 | (long) sequence << 16 | machine,
-              SnowflakePreset.SONYFLAKE.layout().encode(tick, machine, sequence));
-        });
+      assertEquals(
+          tick << 24 | (long) sequence << 16 | machine,
+          SnowflakePreset.SONYFLAKE.layout().encode(tick, machine, sequence));
+    });
   }
 
   /** As the function {@code next_id} that Instagram published. */
   @Test
   void theInstagramLayoutHasTheTimeAboveTheLow23Bits() {
-    forAll(
-        any -> {
-          long tick = any.longIn(0, (1L << 40) - 1);
-          int shard = any.intIn(0, 8_191);
-          int sequence = any.intIn(0, 1_023);
+    forAll(any -> {
+      long tick = any.longIn(0, (1L << 40) - 1);
+      int shard = any.intIn(0, 8_191);
+      int sequence = any.intIn(0, 1_023);
 
-          assertEquals(
-              tick << 23 | (long) shard << 10 | sequence,
-              SnowflakePreset.INSTAGRAM.layout().encode(tick, shard, sequence));
-        });
+      assertEquals(
+          tick << 23 | (long) shard << 10 | sequence,
+          SnowflakePreset.INSTAGRAM.layout().encode(tick, shard, sequence));
+    });
   }
 
   @Test

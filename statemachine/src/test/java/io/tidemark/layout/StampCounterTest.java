@@ -83,69 +83,66 @@ class StampCounterTest {
 
   @Test
   void everyBlockMatchesTheReferenceModel() {
-    forAll(
-        any -> {
-          int counterBits = any.intIn(1, 6);
-          long origin = any.longIn(0, 30);
-          List<Call> calls = any.list(1, 80, () -> call(any));
+    forAll(any -> {
+      int counterBits = any.intIn(1, 6);
+      long origin = any.longIn(0, 30);
+      List<Call> calls = any.list(1, 80, () -> call(any));
 
-          StampCounter counter = new StampCounter(counterBits, origin);
-          Model model = new Model(counterBits, origin);
-          for (Call call : calls) {
-            // With an extreme clock value, the counter hits its horizon, which the model doesn't
-            // have.
-            List<Stamp> expected = call.now == Long.MAX_VALUE ? List.of() : model.next(call);
+      StampCounter counter = new StampCounter(counterBits, origin);
+      Model model = new Model(counterBits, origin);
+      for (Call call : calls) {
+        // With an extreme clock value, the counter hits its horizon, which the model doesn't
+        // have.
+        List<Stamp> expected = call.now == Long.MAX_VALUE ? List.of() : model.next(call);
 
-            long first = counter.next(call.now, call.floor, call.end, call.count, call.randomStart);
+        long first = counter.next(call.now, call.floor, call.end, call.count, call.randomStart);
 
-            if (expected.isEmpty()) {
-              assertEquals(StampCounter.WINDOW_EXHAUSTED, first, call::toString);
-            } else {
-              assertEquals(expected, enumerate(counter, first, call.count), call::toString);
-            }
-          }
-        });
+        if (expected.isEmpty()) {
+          assertEquals(StampCounter.WINDOW_EXHAUSTED, first, call::toString);
+        } else {
+          assertEquals(expected, enumerate(counter, first, call.count), call::toString);
+        }
+      }
+    });
   }
 
   @Test
   void noStampIsIssuedTwiceOrOutsideItsWindow() {
-    forAll(
-        any -> {
-          int counterBits = any.intIn(1, 6);
-          long origin = any.longIn(0, 30);
-          List<Call> calls = any.list(1, 80, () -> call(any));
+    forAll(any -> {
+      int counterBits = any.intIn(1, 6);
+      long origin = any.longIn(0, 30);
+      List<Call> calls = any.list(1, 80, () -> call(any));
 
-          StampCounter counter = new StampCounter(counterBits, origin);
-          Set<Stamp> issued = new HashSet<>();
-          long last = -1;
-          for (Call call : calls) {
-            long first = counter.next(call.now, call.floor, call.end, call.count, call.randomStart);
-            if (first < 0) {
-              continue;
-            }
-            assertTrue(first > last, call::toString);
-            last = first + call.count - 1;
-            for (Stamp stamp : enumerate(counter, first, call.count)) {
-              assertTrue(issued.add(stamp), call::toString);
-              assertTrue(stamp.tick >= Math.max(origin, call.floor), call::toString);
-              assertTrue(stamp.tick < call.end, call::toString);
-            }
-          }
-        });
+      StampCounter counter = new StampCounter(counterBits, origin);
+      Set<Stamp> issued = new HashSet<>();
+      long last = -1;
+      for (Call call : calls) {
+        long first = counter.next(call.now, call.floor, call.end, call.count, call.randomStart);
+        if (first < 0) {
+          continue;
+        }
+        assertTrue(first > last, call::toString);
+        last = first + call.count - 1;
+        for (Stamp stamp : enumerate(counter, first, call.count)) {
+          assertTrue(issued.add(stamp), call::toString);
+          assertTrue(stamp.tick >= Math.max(origin, call.floor), call::toString);
+          assertTrue(stamp.tick < call.end, call::toString);
+        }
+      }
+    });
   }
 
   @Test
   void aNewTickStartsInTheLowerHalfOfTheCounter() {
-    forAll(
-        any -> {
-          long randomStart = any.longValue();
-          StampCounter counter = new StampCounter(IdBits.COUNTER_BITS, 0);
+    forAll(any -> {
+      long randomStart = any.longValue();
+      StampCounter counter = new StampCounter(IdBits.COUNTER_BITS, 0);
 
-          long first = counter.next(5, 0, 10, 1, randomStart);
+      long first = counter.next(5, 0, 10, 1, randomStart);
 
-          assertEquals(5, counter.tickOf(first));
-          assertEquals(randomStart & ((1 << 21) - 1), counter.counterOf(first));
-        });
+      assertEquals(5, counter.tickOf(first));
+      assertEquals(randomStart & ((1 << 21) - 1), counter.counterOf(first));
+    });
   }
 
   @Test

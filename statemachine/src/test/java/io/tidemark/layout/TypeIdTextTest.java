@@ -66,29 +66,27 @@ class TypeIdTextTest {
 
   @Test
   void theSuffixIsTheLowerCaseTextOfAUlidOfTheSameBits() {
-    forAll(
-        any -> {
-          long most = any.longValue();
-          long least = any.longValue();
+    forAll(any -> {
+      long most = any.longValue();
+      long least = any.longValue();
 
-          String text = TypeIdText.format("order", most, least);
+      String text = TypeIdText.format("order", most, least);
 
-          assertEquals("order_" + new Ulid(most, least).toLowerCase(), text);
-          assertEquals(
-              Optional.of(new TypeIdText.Parts("order", new Bits128(most, least))),
-              TypeIdText.parse(text));
-        });
+      assertEquals("order_" + new Ulid(most, least).toLowerCase(), text);
+      assertEquals(
+          Optional.of(new TypeIdText.Parts("order", new Bits128(most, least))),
+          TypeIdText.parse(text));
+    });
   }
 
   @Test
   void prefixValidationMatchesTheRegexOfTheSpecification() {
-    forAll(
-        any -> {
-          String prefix = any.text(0, 65, () -> any.of("^", "_", "`", "a", "b"));
-          boolean byExpression = prefix.matches("([a-z]([a-z_]*[a-z])?)?") && prefix.length() <= 63;
+    forAll(any -> {
+      String prefix = any.text(0, 65, () -> any.of("^", "_", "`", "a", "b"));
+      boolean byExpression = prefix.matches("([a-z]([a-z_]*[a-z])?)?") && prefix.length() <= 63;
 
-          assertEquals(byExpression, TypeIdText.isPrefix(prefix));
-        });
+      assertEquals(byExpression, TypeIdText.isPrefix(prefix));
+    });
   }
 
   @Test

@@ -26,63 +26,60 @@ class UlidLayoutTest {
 
   @Test
   void everyFieldRoundTrips() {
-    forAll(
-        any -> {
-          long millis = any.longIn(0, MILLIS_MAX);
-          int counter = any.intIn(0, COUNTER_MAX);
-          int instance = any.intIn(0, INSTANCE_MAX);
-          long random = any.longValue();
+    forAll(any -> {
+      long millis = any.longIn(0, MILLIS_MAX);
+      int counter = any.intIn(0, COUNTER_MAX);
+      int instance = any.intIn(0, INSTANCE_MAX);
+      long random = any.longValue();
 
-          Bits128 ulid = ulid(millis, counter, instance, random);
+      Bits128 ulid = ulid(millis, counter, instance, random);
 
-          assertEquals(millis, UlidLayout.millis(ulid));
-          assertEquals(counter, UlidLayout.counter(ulid));
-          assertEquals(instance, UlidLayout.instance(ulid));
-          assertEquals(random & RANDOM_MAX, UlidLayout.random(ulid));
-        });
+      assertEquals(millis, UlidLayout.millis(ulid));
+      assertEquals(counter, UlidLayout.counter(ulid));
+      assertEquals(instance, UlidLayout.instance(ulid));
+      assertEquals(random & RANDOM_MAX, UlidLayout.random(ulid));
+    });
   }
 
   @Test
   void aLaterStampSortsHigherRegardlessOfTheOtherBits() {
-    forAll(
-        any -> {
-          long millis = any.longIn(0, 2);
-          int counter = any.intIn(0, COUNTER_MAX - 1);
-          boolean nextMillisecond = any.booleanValue();
-          int instance = any.intIn(0, INSTANCE_MAX);
-          int otherInstance = any.intIn(0, INSTANCE_MAX);
-          long random = any.longValue();
-          long otherRandom = any.longValue();
+    forAll(any -> {
+      long millis = any.longIn(0, 2);
+      int counter = any.intIn(0, COUNTER_MAX - 1);
+      boolean nextMillisecond = any.booleanValue();
+      int instance = any.intIn(0, INSTANCE_MAX);
+      int otherInstance = any.intIn(0, INSTANCE_MAX);
+      long random = any.longValue();
+      long otherRandom = any.longValue();
 
-          Bits128 earlier = ulid(millis, counter, instance, random);
-          Bits128 later =
-              nextMillisecond
-                  ? ulid(millis + 1, 0, otherInstance, otherRandom)
-                  : ulid(millis, counter + 1, otherInstance, otherRandom);
+      Bits128 earlier = ulid(millis, counter, instance, random);
+      Bits128 later =
+          nextMillisecond
+              ? ulid(millis + 1, 0, otherInstance, otherRandom)
+              : ulid(millis, counter + 1, otherInstance, otherRandom);
 
-          assertTrue(earlier.compareTo(later) < 0);
-          assertTrue(text(earlier).compareTo(text(later)) < 0);
-          assertTrue(Ulid.from(text(earlier)).compareTo(Ulid.from(text(later))) < 0);
-        });
+      assertTrue(earlier.compareTo(later) < 0);
+      assertTrue(text(earlier).compareTo(text(later)) < 0);
+      assertTrue(Ulid.from(text(earlier)).compareTo(Ulid.from(text(later))) < 0);
+    });
   }
 
   @Test
   void ulidCreatorReadsTheSameBitsAndTime() {
-    forAll(
-        any -> {
-          long millis = any.longIn(0, MILLIS_MAX);
-          int counter = any.intIn(0, COUNTER_MAX);
-          int instance = any.intIn(0, INSTANCE_MAX);
-          long random = any.longValue();
+    forAll(any -> {
+      long millis = any.longIn(0, MILLIS_MAX);
+      int counter = any.intIn(0, COUNTER_MAX);
+      int instance = any.intIn(0, INSTANCE_MAX);
+      long random = any.longValue();
 
-          Bits128 ulid = ulid(millis, counter, instance, random);
-          Ulid reference = Ulid.from(text(ulid));
+      Bits128 ulid = ulid(millis, counter, instance, random);
+      Ulid reference = Ulid.from(text(ulid));
 
-          assertEquals(ulid.most(), reference.getMostSignificantBits());
-          assertEquals(ulid.least(), reference.getLeastSignificantBits());
-          assertEquals(millis, reference.getTime());
-          assertEquals(text(ulid), reference.toString());
-        });
+      assertEquals(ulid.most(), reference.getMostSignificantBits());
+      assertEquals(ulid.least(), reference.getLeastSignificantBits());
+      assertEquals(millis, reference.getTime());
+      assertEquals(text(ulid), reference.toString());
+    });
   }
 
   @Test

@@ -16,35 +16,32 @@ class UlidTextTest {
 
   @Test
   void theTextMatchesUlidCreatorAndRoundTripsInUpperAndLowerCase() {
-    forAll(
-        any -> {
-          long most = any.longValue();
-          long least = any.longValue();
+    forAll(any -> {
+      long most = any.longValue();
+      long least = any.longValue();
 
-          String text = UlidText.format(most, least);
+      String text = UlidText.format(most, least);
 
-          assertEquals(new Ulid(most, least).toString(), text);
-          assertEquals(Optional.of(new Bits128(most, least)), UlidText.parse(text));
-          assertEquals(
-              Optional.of(new Bits128(most, least)), UlidText.parse(text.toLowerCase(Locale.ROOT)));
-        });
+      assertEquals(new Ulid(most, least).toString(), text);
+      assertEquals(Optional.of(new Bits128(most, least)), UlidText.parse(text));
+      assertEquals(
+          Optional.of(new Bits128(most, least)), UlidText.parse(text.toLowerCase(Locale.ROOT)));
+    });
   }
 
   @Test
   void textsSortLikeTheirBits() {
-    forAll(
-        any -> {
-          long most = any.longValue();
-          long least = any.longValue();
-          long otherMost = any.longValue();
-          long otherLeast = any.longValue();
+    forAll(any -> {
+      long most = any.longValue();
+      long least = any.longValue();
+      long otherMost = any.longValue();
+      long otherLeast = any.longValue();
 
-          int byBits = new Bits128(most, least).compareTo(new Bits128(otherMost, otherLeast));
-          int byText =
-              UlidText.format(most, least).compareTo(UlidText.format(otherMost, otherLeast));
+      int byBits = new Bits128(most, least).compareTo(new Bits128(otherMost, otherLeast));
+      int byText = UlidText.format(most, least).compareTo(UlidText.format(otherMost, otherLeast));
 
-          assertEquals(Integer.signum(byText), Integer.signum(byBits));
-        });
+      assertEquals(Integer.signum(byText), Integer.signum(byBits));
+    });
   }
 
   @Test

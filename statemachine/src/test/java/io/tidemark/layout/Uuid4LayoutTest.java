@@ -12,29 +12,27 @@ class Uuid4LayoutTest {
 
   @Test
   void theJdkAndUuidCreatorSeeVersion4() {
-    forAll(
-        any -> {
-          long first = any.longValue();
-          long second = any.longValue();
+    forAll(any -> {
+      long first = any.longValue();
+      long second = any.longValue();
 
-          String text = UuidText.format(Uuid4Layout.most(first), Uuid4Layout.least(second));
+      String text = UuidText.format(Uuid4Layout.most(first), Uuid4Layout.least(second));
 
-          assertEquals(4, UUID.fromString(text).version());
-          assertEquals(2, UUID.fromString(text).variant());
-          assertTrue(UuidValidator.isValid(text, 4));
-        });
+      assertEquals(4, UUID.fromString(text).version());
+      assertEquals(2, UUID.fromString(text).variant());
+      assertTrue(UuidValidator.isValid(text, 4));
+    });
   }
 
   @Test
   void allOtherBitsAreTakenFromTheInput() {
-    forAll(
-        any -> {
-          long first = any.longValue();
-          long second = any.longValue();
+    forAll(any -> {
+      long first = any.longValue();
+      long second = any.longValue();
 
-          assertEquals(0, (Uuid4Layout.most(first) ^ first) & 0xFFFF_FFFF_FFFF_0FFFL);
-          assertEquals(0, (Uuid4Layout.least(second) ^ second) & 0x3FFF_FFFF_FFFF_FFFFL);
-        });
+      assertEquals(0, (Uuid4Layout.most(first) ^ first) & 0xFFFF_FFFF_FFFF_0FFFL);
+      assertEquals(0, (Uuid4Layout.least(second) ^ second) & 0x3FFF_FFFF_FFFF_FFFFL);
+    });
   }
 
   @Test

@@ -27,64 +27,61 @@ class Uuid7LayoutTest {
 
   @Test
   void everyFieldRoundTrips() {
-    forAll(
-        any -> {
-          long millis = any.longIn(0, MILLIS_MAX);
-          int counter = any.intIn(0, COUNTER_MAX);
-          int instance = any.intIn(0, INSTANCE_MAX);
-          long random = any.longValue();
+    forAll(any -> {
+      long millis = any.longIn(0, MILLIS_MAX);
+      int counter = any.intIn(0, COUNTER_MAX);
+      int instance = any.intIn(0, INSTANCE_MAX);
+      long random = any.longValue();
 
-          Bits128 uuid = uuid7(millis, counter, instance, random);
+      Bits128 uuid = uuid7(millis, counter, instance, random);
 
-          assertEquals(millis, Uuid7Layout.millis(uuid));
-          assertEquals(counter, Uuid7Layout.counter(uuid));
-          assertEquals(instance, Uuid7Layout.instance(uuid));
-          assertEquals(random & 0xFF_FFFF, Uuid7Layout.random(uuid));
-        });
+      assertEquals(millis, Uuid7Layout.millis(uuid));
+      assertEquals(counter, Uuid7Layout.counter(uuid));
+      assertEquals(instance, Uuid7Layout.instance(uuid));
+      assertEquals(random & 0xFF_FFFF, Uuid7Layout.random(uuid));
+    });
   }
 
   @Test
   void aLaterStampSortsHigherRegardlessOfTheOtherBits() {
-    forAll(
-        any -> {
-          long millis = any.longIn(0, 2);
-          int counter = any.intIn(0, COUNTER_MAX - 1);
-          boolean nextMillisecond = any.booleanValue();
-          int instance = any.intIn(0, INSTANCE_MAX);
-          int otherInstance = any.intIn(0, INSTANCE_MAX);
-          long random = any.longValue();
-          long otherRandom = any.longValue();
+    forAll(any -> {
+      long millis = any.longIn(0, 2);
+      int counter = any.intIn(0, COUNTER_MAX - 1);
+      boolean nextMillisecond = any.booleanValue();
+      int instance = any.intIn(0, INSTANCE_MAX);
+      int otherInstance = any.intIn(0, INSTANCE_MAX);
+      long random = any.longValue();
+      long otherRandom = any.longValue();
 
-          Bits128 earlier = uuid7(millis, counter, instance, random);
-          Bits128 later =
-              nextMillisecond
-                  ? uuid7(millis + 1, 0, otherInstance, otherRandom)
-                  : uuid7(millis, counter + 1, otherInstance, otherRandom);
+      Bits128 earlier = uuid7(millis, counter, instance, random);
+      Bits128 later =
+          nextMillisecond
+              ? uuid7(millis + 1, 0, otherInstance, otherRandom)
+              : uuid7(millis, counter + 1, otherInstance, otherRandom);
 
-          assertTrue(earlier.compareTo(later) < 0);
-          assertTrue(text(earlier).compareTo(text(later)) < 0);
-        });
+      assertTrue(earlier.compareTo(later) < 0);
+      assertTrue(text(earlier).compareTo(text(later)) < 0);
+    });
   }
 
   @Test
   void theJdkAndUuidCreatorReadVersionVariantAndTime() {
-    forAll(
-        any -> {
-          long millis = any.longIn(0, MILLIS_MAX);
-          int counter = any.intIn(0, COUNTER_MAX);
-          int instance = any.intIn(0, INSTANCE_MAX);
-          long random = any.longValue();
+    forAll(any -> {
+      long millis = any.longIn(0, MILLIS_MAX);
+      int counter = any.intIn(0, COUNTER_MAX);
+      int instance = any.intIn(0, INSTANCE_MAX);
+      long random = any.longValue();
 
-          String text = text(uuid7(millis, counter, instance, random));
-          UUID uuid = UUID.fromString(text);
+      String text = text(uuid7(millis, counter, instance, random));
+      UUID uuid = UUID.fromString(text);
 
-          assertEquals(7, uuid.version());
-          assertEquals(2, uuid.variant());
-          assertEquals(text, uuid.toString());
-          assertTrue(UuidValidator.isValid(text, 7));
-          assertTrue(UuidUtil.isTimeOrderedEpoch(uuid));
-          assertEquals(millis, UuidUtil.getInstant(uuid).toEpochMilli());
-        });
+      assertEquals(7, uuid.version());
+      assertEquals(2, uuid.variant());
+      assertEquals(text, uuid.toString());
+      assertTrue(UuidValidator.isValid(text, 7));
+      assertTrue(UuidUtil.isTimeOrderedEpoch(uuid));
+      assertEquals(millis, UuidUtil.getInstant(uuid).toEpochMilli());
+    });
   }
 
   @Test

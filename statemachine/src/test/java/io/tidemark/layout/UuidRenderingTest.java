@@ -32,38 +32,36 @@ class UuidRenderingTest {
 
   @Test
   void everyRenderingMatchesUuidCreatorAndRoundTrips() {
-    forAll(
-        any -> {
-          long most = any.longValue();
-          long least = any.longValue();
+    forAll(any -> {
+      long most = any.longValue();
+      long least = any.longValue();
 
-          for (UuidRendering rendering : UuidRendering.values()) {
-            String text = rendering.format(most, least);
+      for (UuidRendering rendering : UuidRendering.values()) {
+        String text = rendering.format(most, least);
 
-            assertEquals(reference(rendering, new UUID(most, least)), text);
-            assertEquals(Optional.of(new Bits128(most, least)), rendering.parse(text));
-            assertEquals(Optional.of(new Bits128(most, least)), UuidRendering.parseAny(text));
-          }
-        });
+        assertEquals(reference(rendering, new UUID(most, least)), text);
+        assertEquals(Optional.of(new Bits128(most, least)), rendering.parse(text));
+        assertEquals(Optional.of(new Bits128(most, least)), UuidRendering.parseAny(text));
+      }
+    });
   }
 
   @Test
   void textsSortLikeTheirBits() {
-    forAll(
-        any -> {
-          long most = any.longValue();
-          long least = any.longValue();
-          long otherMost = any.longValue();
-          long otherLeast = any.longValue();
+    forAll(any -> {
+      long most = any.longValue();
+      long least = any.longValue();
+      long otherMost = any.longValue();
+      long otherLeast = any.longValue();
 
-          int byBits = new Bits128(most, least).compareTo(new Bits128(otherMost, otherLeast));
-          for (UuidRendering rendering : UuidRendering.values()) {
-            int byText =
-                rendering.format(most, least).compareTo(rendering.format(otherMost, otherLeast));
+      int byBits = new Bits128(most, least).compareTo(new Bits128(otherMost, otherLeast));
+      for (UuidRendering rendering : UuidRendering.values()) {
+        int byText =
+            rendering.format(most, least).compareTo(rendering.format(otherMost, otherLeast));
 
-            assertEquals(Integer.signum(byText), Integer.signum(byBits), rendering.name());
-          }
-        });
+        assertEquals(Integer.signum(byText), Integer.signum(byBits), rendering.name());
+      }
+    });
   }
 
   @Test

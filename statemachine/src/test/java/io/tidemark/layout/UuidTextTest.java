@@ -15,35 +15,32 @@ class UuidTextTest {
 
   @Test
   void theTextMatchesTheJdkAndRoundTripsInUpperAndLowerCase() {
-    forAll(
-        any -> {
-          long most = any.longValue();
-          long least = any.longValue();
+    forAll(any -> {
+      long most = any.longValue();
+      long least = any.longValue();
 
-          String text = UuidText.format(most, least);
+      String text = UuidText.format(most, least);
 
-          assertEquals(new UUID(most, least).toString(), text);
-          assertEquals(Optional.of(new Bits128(most, least)), UuidText.parse(text));
-          assertEquals(
-              Optional.of(new Bits128(most, least)), UuidText.parse(text.toUpperCase(Locale.ROOT)));
-        });
+      assertEquals(new UUID(most, least).toString(), text);
+      assertEquals(Optional.of(new Bits128(most, least)), UuidText.parse(text));
+      assertEquals(
+          Optional.of(new Bits128(most, least)), UuidText.parse(text.toUpperCase(Locale.ROOT)));
+    });
   }
 
   @Test
   void textsSortLikeTheirBits() {
-    forAll(
-        any -> {
-          long most = any.longValue();
-          long least = any.longValue();
-          long otherMost = any.longValue();
-          long otherLeast = any.longValue();
+    forAll(any -> {
+      long most = any.longValue();
+      long least = any.longValue();
+      long otherMost = any.longValue();
+      long otherLeast = any.longValue();
 
-          int byBits = new Bits128(most, least).compareTo(new Bits128(otherMost, otherLeast));
-          int byText =
-              UuidText.format(most, least).compareTo(UuidText.format(otherMost, otherLeast));
+      int byBits = new Bits128(most, least).compareTo(new Bits128(otherMost, otherLeast));
+      int byText = UuidText.format(most, least).compareTo(UuidText.format(otherMost, otherLeast));
 
-          assertEquals(Integer.signum(byText), Integer.signum(byBits));
-        });
+      assertEquals(Integer.signum(byText), Integer.signum(byBits));
+    });
   }
 
   @Test

@@ -86,24 +86,23 @@ class PeriodTest {
 
   @Test
   void aLabelRoundTripsAndSortsLikeItsPeriod() {
-    forAll(
-        any -> {
-          Reset reset = any.of(Reset.values());
-          int yearMonth = any.intIn(1, 12);
-          int yearDay = any.intIn(1, YearStart.DAY_MAX);
-          int day = any.intIn(0, DAYS - 800);
-          int hour = any.intIn(0, 23);
+    forAll(any -> {
+      Reset reset = any.of(Reset.values());
+      int yearMonth = any.intIn(1, 12);
+      int yearDay = any.intIn(1, YearStart.DAY_MAX);
+      int day = any.intIn(0, DAYS - 800);
+      int hour = any.intIn(0, 23);
 
-          any.assume(reset != Reset.NONE);
-          Recurrence recurrence = new Recurrence(reset, new YearStart(yearMonth, yearDay));
-          LocalDate date = LocalDate.ofEpochDay(day + 366);
-          Period period = recurrence.periodOf(date, hour);
-          assertFalse(date.isBefore(period.firstDay()));
-          assertTrue(period.reset() == Reset.HOURLY || date.isBefore(period.next().firstDay()));
-          assertEquals(Optional.of(period), Period.parse(recurrence, period.label()));
-          assertTrue(period.label().compareTo(period.next().label()) < 0);
-          assertEquals(Optional.of(period.next()), Period.parse(recurrence, period.next().label()));
-        });
+      any.assume(reset != Reset.NONE);
+      Recurrence recurrence = new Recurrence(reset, new YearStart(yearMonth, yearDay));
+      LocalDate date = LocalDate.ofEpochDay(day + 366);
+      Period period = recurrence.periodOf(date, hour);
+      assertFalse(date.isBefore(period.firstDay()));
+      assertTrue(period.reset() == Reset.HOURLY || date.isBefore(period.next().firstDay()));
+      assertEquals(Optional.of(period), Period.parse(recurrence, period.label()));
+      assertTrue(period.label().compareTo(period.next().label()) < 0);
+      assertEquals(Optional.of(period.next()), Period.parse(recurrence, period.next().label()));
+    });
   }
 
   @Test

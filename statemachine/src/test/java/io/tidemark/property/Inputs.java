@@ -69,16 +69,15 @@ public final class Inputs {
   }
 
   public byte[] bytes(int lengthMin, int lengthMax) {
-    return value(
-        () -> {
-          List<Integer> values =
-              list(lengthMin, lengthMax, () -> intIn(Byte.MIN_VALUE, Byte.MAX_VALUE));
-          byte[] bytes = new byte[values.size()];
-          for (int i = 0; i < bytes.length; i++) {
-            bytes[i] = values.get(i).byteValue();
-          }
-          return bytes;
-        });
+    return value(() -> {
+      List<Integer> values =
+          list(lengthMin, lengthMax, () -> intIn(Byte.MIN_VALUE, Byte.MAX_VALUE));
+      byte[] bytes = new byte[values.size()];
+      for (int i = 0; i < bytes.length; i++) {
+        bytes[i] = values.get(i).byteValue();
+      }
+      return bytes;
+    });
   }
 
   /** Returns a text of any characters except surrogates. */
@@ -109,13 +108,12 @@ public final class Inputs {
 
   /** Returns a list, which sometimes repeats a single element. */
   public <T> List<T> list(int sizeMin, int sizeMax, Supplier<T> element) {
-    return value(
-        () -> {
-          int size = intIn(sizeMin, sizeMax);
-          return oneIn(10)
-              ? Collections.nCopies(size, element.get())
-              : Stream.generate(element).limit(size).toList();
-        });
+    return value(() -> {
+      int size = intIn(sizeMin, sizeMax);
+      return oneIn(10)
+          ? Collections.nCopies(size, element.get())
+          : Stream.generate(element).limit(size).toList();
+    });
   }
 
   /** Builds a value from other inputs. A failure reports the value instead of its parts. */

@@ -53,11 +53,10 @@ final class PropertyTest {
   @Test
   void discardedTriesAreReplacedWithNewOnes() {
     List<Long> seeds =
-        sample(
-            any -> {
-              any.assume(any.booleanValue());
-              return any.seed();
-            });
+        sample(any -> {
+          any.assume(any.booleanValue());
+          return any.seed();
+        });
 
     assertEquals(Property.TRIES_DEFAULT, Set.copyOf(seeds).size());
   }

@@ -141,11 +141,10 @@ class BackupTest {
     LogPosition first = new LogPosition(0, 0);
     Files.createDirectories(directory.snapshots());
     try (MemoryStore store = new MemoryStore()) {
-      store.writeOnly(
-          tables -> {
-            ReplicatedState.begin(tables, CLUSTER);
-            ReplicatedState.changeMembers(tables, first, Membership.ofVoters(Set.of(NODE)));
-          });
+      store.writeOnly(tables -> {
+        ReplicatedState.begin(tables, CLUSTER);
+        ReplicatedState.changeMembers(tables, first, Membership.ofVoters(Set.of(NODE)));
+      });
       Path file = directory.snapshots().resolve(SnapshotStorage.nameOf(first));
       store.read(view -> SnapshotFile.write(view, file));
     }

@@ -106,15 +106,12 @@ class CheckpointTest {
     LogPosition first = new LogPosition(0, 0);
     Files.createDirectories(directory.snapshots());
     try (MemoryStore store = new MemoryStore()) {
-      store.writeOnly(
-          tables -> {
-            ReplicatedState.begin(tables, CLUSTER);
-            ReplicatedState.changeMembers(tables, first, Membership.ofVoters(Set.of(NODE)));
-          });
-      store.read(
-          view ->
-              SnapshotFile.write(
-                  view, directory.snapshots().resolve(SnapshotStorage.nameOf(first))));
+      store.writeOnly(tables -> {
+        ReplicatedState.begin(tables, CLUSTER);
+        ReplicatedState.changeMembers(tables, first, Membership.ofVoters(Set.of(NODE)));
+      });
+      store.read(view ->
+          SnapshotFile.write(view, directory.snapshots().resolve(SnapshotStorage.nameOf(first))));
     }
     DurabilityMarkerFile.open(directory.durabilityMarker())
         .begin(DurabilityMarker.empty(CLUSTER).withSnapshot(first));
@@ -144,11 +141,10 @@ class CheckpointTest {
     await()
         .atMost(TestCluster.PATIENCE)
         .pollInSameThread()
-        .until(
-            () -> {
-              replica.snapshot();
-              return listener.snapshots().contains(index);
-            });
+        .until(() -> {
+          replica.snapshot();
+          return listener.snapshots().contains(index);
+        });
 
     assertTrue(SnapshotFile.claimedManifest(replica.snapshots().latestFile()).isPresent());
     assertRestartKeepsTheState();
@@ -362,11 +358,10 @@ class CheckpointTest {
   /** Requests the documents, each of which must have the number of its position. */
   private void bind(int first, int count) {
     long generation =
-        replica.read(
-            view ->
-                view.table(NamespaceRecord.TABLE)
-                    .get(new NamespaceKey(TenantId.DEFAULT, INVOICES))
-                    .generation());
+        replica.read(view ->
+            view.table(NamespaceRecord.TABLE)
+                .get(new NamespaceKey(TenantId.DEFAULT, INVOICES))
+                .generation());
     LineCommand.ReserveRange one =
         TestCommands.reserveRange(INVOICES, generation, PeriodLabel.NONE, 1, 1, TimeWindow.EMPTY);
     for (int i = first; i < first + count; i++) {

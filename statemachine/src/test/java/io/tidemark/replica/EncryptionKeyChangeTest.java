@@ -202,26 +202,24 @@ final class EncryptionKeyChangeTest {
     WrappedKey key = record().key();
     return running().stream()
         .map(member -> member.machine().keyStatus())
-        .allMatch(
-            status ->
-                key.equals(status.current()) && status.pending().isEmpty() && !status.clearData());
+        .allMatch(status ->
+            key.equals(status.current()) && status.pending().isEmpty() && !status.clearData());
   }
 
   private void finishKeyChange() {
     await()
         .pollInterval(Duration.ofMillis(20))
         .atMost(TestCluster.PATIENCE)
-        .untilAsserted(
-            () -> {
-              step();
-              assertTrue(
-                  isDone(),
-                  () ->
-                      running().stream()
-                          .map(member -> member.machine().keyStatus())
-                          .toList()
-                          .toString());
-            });
+        .untilAsserted(() -> {
+          step();
+          assertTrue(
+              isDone(),
+              () ->
+                  running().stream()
+                      .map(member -> member.machine().keyStatus())
+                      .toList()
+                      .toString());
+        });
   }
 
   private List<Member> running() {

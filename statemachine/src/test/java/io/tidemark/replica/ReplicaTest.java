@@ -114,11 +114,10 @@ class ReplicaTest {
   @Test
   void aPositionIsReportedToTheListenerBeforeItsWaitersWakeUp() {
     List<LogPosition> reported = new ArrayList<>();
-    listener.whileAdvanced(
-        position -> {
-          assertEquals(position, replica.applied());
-          reported.add(position);
-        });
+    listener.whileAdvanced(position -> {
+      assertEquals(position, replica.applied());
+      reported.add(position);
+    });
 
     replica
         .applier()

@@ -66,14 +66,11 @@ class RestoredReplicaTest {
             node, IncarnationNumber.NONE, TAKEN_MILLIS, 1, TenantId.DEFAULT, "", "", 1, register);
     try (MemoryStore store = new MemoryStore()) {
       store.writeOnly(tables -> ReplicatedState.begin(tables, OLD));
-      store.writeOnly(
-          tables ->
-              ReplicatedState.changeMembers(
-                  tables, new LogPosition(41, 9_000), Membership.ofVoters(Set.of(node))));
-      store.writeOnly(
-          tables ->
-              ReplicatedState.apply(
-                  tables, new LogPosition(41, 9_001), new Entry(List.of(envelope))));
+      store.writeOnly(tables ->
+          ReplicatedState.changeMembers(
+              tables, new LogPosition(41, 9_000), Membership.ofVoters(Set.of(node))));
+      store.writeOnly(tables ->
+          ReplicatedState.apply(tables, new LogPosition(41, 9_001), new Entry(List.of(envelope))));
       checksum = store.read(view -> SnapshotFile.write(view, backup)).checksum();
     }
   }
@@ -104,11 +101,10 @@ class RestoredReplicaTest {
       cluster.register(5, 40);
       await()
           .atMost(TestCluster.PATIENCE)
-          .until(
-              () -> {
-                cluster.register(50, 1);
-                return leader.division().getRaftLog().getStartIndex() > seen + 1;
-              });
+          .until(() -> {
+            cluster.register(50, 1);
+            return leader.division().getRaftLog().getStartIndex() > seen + 1;
+          });
       behind.start(cluster.group());
       cluster.awaitEqual();
       for (Member member : cluster.members()) {

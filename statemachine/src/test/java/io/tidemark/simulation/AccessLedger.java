@@ -92,25 +92,23 @@ final class AccessLedger {
     Set<AccessKeyId> keys = new HashSet<>();
     after
         .table(ApiKeyRecord.TABLE)
-        .scanAll(
-            (id, key) -> {
-              counted.merge(key.tenant(), 1L, Long::sum);
-              if (key.terms().grants().isRoot()) {
-                roots.add(id);
-              }
-              return keys.add(id);
-            });
+        .scanAll((id, key) -> {
+          counted.merge(key.tenant(), 1L, Long::sum);
+          if (key.terms().grants().isRoot()) {
+            roots.add(id);
+          }
+          return keys.add(id);
+        });
     after
         .table(TenantRecord.TABLE)
-        .scanAll(
-            (name, tenant) -> {
-              long rows = counted.getOrDefault(name, 0L);
-              counted.remove(name);
-              if (tenant.keys() != rows) {
-                throw miscounted("%s, which has %d keys".formatted(tenant, rows));
-              }
-              return true;
-            });
+        .scanAll((name, tenant) -> {
+          long rows = counted.getOrDefault(name, 0L);
+          counted.remove(name);
+          if (tenant.keys() != rows) {
+            throw miscounted("%s, which has %d keys".formatted(tenant, rows));
+          }
+          return true;
+        });
     AccessRecord access = AccessRecord.of(after);
     if (!counted.isEmpty()
         || !keys.equals(live.keySet())

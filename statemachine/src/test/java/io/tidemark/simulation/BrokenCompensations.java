@@ -76,12 +76,11 @@ final class BrokenCompensations {
           }
         }
         List<Reply> replies = Decider.REAL.apply(tables, position, entry);
-        open.forEach(
-            (key, row) -> {
-              if (tables.table(CompensationRecord.TABLE).get(key) == null) {
-                replace(tables, key, row, CompensationState.PENDING, 1);
-              }
-            });
+        open.forEach((key, row) -> {
+          if (tables.table(CompensationRecord.TABLE).get(key) == null) {
+            replace(tables, key, row, CompensationState.PENDING, 1);
+          }
+        });
         return replies;
       };
 

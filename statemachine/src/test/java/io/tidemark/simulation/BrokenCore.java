@@ -365,13 +365,12 @@ final class BrokenCore {
           }
         }
         List<Reply> replies = Decider.REAL.apply(tables, position, entry);
-        rules.forEach(
-            (key, rule) -> {
-              NamespaceRecord after = tables.table(NamespaceRecord.TABLE).get(key);
-              if (after != null) {
-                tables.table(NamespaceRecord.TABLE).put(key, withRule(after, rule));
-              }
-            });
+        rules.forEach((key, rule) -> {
+          NamespaceRecord after = tables.table(NamespaceRecord.TABLE).get(key);
+          if (after != null) {
+            tables.table(NamespaceRecord.TABLE).put(key, withRule(after, rule));
+          }
+        });
         return replies;
       };
 

@@ -72,22 +72,18 @@ final class BrokenRegister {
         Map<NamespaceKey, NamespaceRecord> closed = new TreeMap<>();
         if (entry.envelopes().stream()
             .noneMatch(each -> each.command() instanceof NamespaceCommand)) {
-          namespaces.scanAll(
-              (key, row) ->
-                  !row.isFrozen()
-                      || !row.rule().closing().hasDate()
-                      || closed.put(key, row) == null);
+          namespaces.scanAll((key, row) ->
+              !row.isFrozen() || !row.rule().closing().hasDate() || closed.put(key, row) == null);
         }
-        closed.forEach(
-            (key, row) ->
-                namespaces.put(
+        closed.forEach((key, row) ->
+            namespaces.put(
+                key,
+                NamespaceRecord.of(
                     key,
-                    NamespaceRecord.of(
-                        key,
-                        row.number(),
-                        row.generation(),
-                        row.rule().withClosing(Closing.NONE),
-                        row.pastUse())));
+                    row.number(),
+                    row.generation(),
+                    row.rule().withClosing(Closing.NONE),
+                    row.pastUse())));
         List<Reply> replies = Decider.REAL.apply(tables, position, entry);
         closed.forEach(namespaces::put);
         return replies;
@@ -103,14 +99,13 @@ final class BrokenRegister {
           refs.scanAll((key, row) -> !row.isCancelled() || cancelled.put(key, row) == null);
         }
         List<Reply> replies = Decider.REAL.apply(tables, position, entry);
-        cancelled.forEach(
-            (key, before) -> {
-              RefRecord after = refs.get(key);
-              Cancellation cancellation = after == null ? null : after.entry().cancellation();
-              if (cancellation != null && cancellation.confirmed()) {
-                refs.put(key, before);
-              }
-            });
+        cancelled.forEach((key, before) -> {
+          RefRecord after = refs.get(key);
+          Cancellation cancellation = after == null ? null : after.entry().cancellation();
+          if (cancellation != null && cancellation.confirmed()) {
+            refs.put(key, before);
+          }
+        });
         return replies;
       };
 

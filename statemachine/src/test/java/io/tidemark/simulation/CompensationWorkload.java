@@ -84,16 +84,14 @@ final class CompensationWorkload {
         .proposer()
         .propose(
             new CompensationCommand.BeginCall(key.saga(), key.step(), attempt),
-            OutcomeCallback.of(
-                outcome -> {
-                  if (outcome instanceof CompensationOutcome.CompensationStored stored
-                      && stored.compensation().state() == CompensationState.PENDING
-                      && chance.percent(85)) {
-                    int status = chance.percent(70) ? 200 : 503;
-                    propose(
-                        process, TestCommands.endCall(key.saga(), key.step(), attempt, status, ""));
-                  }
-                }));
+            OutcomeCallback.of(outcome -> {
+              if (outcome instanceof CompensationOutcome.CompensationStored stored
+                  && stored.compensation().state() == CompensationState.PENDING
+                  && chance.percent(85)) {
+                int status = chance.percent(70) ? 200 : 503;
+                propose(process, TestCommands.endCall(key.saga(), key.step(), attempt, status, ""));
+              }
+            }));
   }
 
   private void interfere(IssuingProcess process, Replica replica) {

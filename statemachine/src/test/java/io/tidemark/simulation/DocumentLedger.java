@@ -181,13 +181,12 @@ final class DocumentLedger {
   void checkRows(SimulatedStore after, long timeMillis) {
     after
         .table(TransactionRecord.TABLE)
-        .scanAll(
-            (key, row) -> {
-              ObservedTransaction observed = transactions.get(row.id());
-              checkExpiry(
-                  row, observed == null ? Long.MAX_VALUE : observed.expiresMillis(), timeMillis);
-              return true;
-            });
+        .scanAll((key, row) -> {
+          ObservedTransaction observed = transactions.get(row.id());
+          checkExpiry(
+              row, observed == null ? Long.MAX_VALUE : observed.expiresMillis(), timeMillis);
+          return true;
+        });
     NamespaceRecord receipts =
         after
             .table(NamespaceRecord.TABLE)

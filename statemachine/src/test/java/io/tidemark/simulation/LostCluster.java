@@ -48,10 +48,9 @@ final class LostCluster {
 
   LostCluster(Snapshot genesis, Chance chance) {
     store = genesis.rows().copy();
-    store.writeOnly(
-        tables ->
-            ReplicatedState.changeMembers(
-                tables, new LogPosition(1, index), Membership.ofVoters(Set.of(NODE))));
+    store.writeOnly(tables ->
+        ReplicatedState.changeMembers(
+            tables, new LogPosition(1, index), Membership.ofVoters(Set.of(NODE))));
     ClusterSecret secret = ClusterSecret.of(new byte[ClusterSecret.BYTES]);
     incarnation =
         granted(

@@ -29,9 +29,8 @@ class MutantTest {
         return;
       }
       run.failure()
-          .ifPresent(
-              failure ->
-                  assertTrue(run.broken().filter(mutant.allowed()::contains).isPresent(), failure));
+          .ifPresent(failure ->
+              assertTrue(run.broken().filter(mutant.allowed()::contains).isPresent(), failure));
     }
     fail("%s was not detected by %s".formatted(mutant, mutant.noticedBy()));
   }

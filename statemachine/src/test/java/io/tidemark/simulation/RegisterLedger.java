@@ -151,21 +151,18 @@ final class RegisterLedger {
     List<String> named = new ArrayList<>();
     after
         .table(RefRecord.TABLE)
-        .scanAll(
-            (key, record) -> {
-              DocumentId target = record.details().corrects();
-              return target == null
-                  || named.add(key.ref() + " corrects " + RefKey.hashOf(target.id()));
-            });
+        .scanAll((key, record) -> {
+          DocumentId target = record.details().corrects();
+          return target == null || named.add(key.ref() + " corrects " + RefKey.hashOf(target.id()));
+        });
     List<String> indexed = new ArrayList<>();
     after
         .table(Corrections.TABLE)
-        .scanAll(
-            (key, row) -> {
-              row.items()
-                  .forEach(item -> indexed.add(item.document().ref() + " corrects " + key.ref()));
-              return true;
-            });
+        .scanAll((key, row) -> {
+          row.items()
+              .forEach(item -> indexed.add(item.document().ref() + " corrects " + key.ref()));
+          return true;
+        });
     named.sort(null);
     indexed.sort(null);
     if (!named.equals(indexed)) {

@@ -129,10 +129,9 @@ final class RegisterWorkload {
     if (last != null && chance.percent(25)) {
       List<ImportRow> issued =
           last.stream()
-              .map(
-                  row ->
-                      new ImportRow(
-                          row.number(), row.epoch(), row.ref(), "", ImportRow.State.ISSUED, ""))
+              .map(row ->
+                  new ImportRow(
+                      row.number(), row.epoch(), row.ref(), "", ImportRow.State.ISSUED, ""))
               .toList();
       return new RegisterCommand.Import(
           namespace.id(), generation, issued, true, IssueScope.UNSTATED, true);

@@ -103,9 +103,8 @@ final class SimulatedStore implements Store, Tables {
    */
   List<LineKey> linesThatShowALoss() {
     return rowsOf(LineRecord.TABLE).rows.entrySet().stream()
-        .filter(
-            line ->
-                line.getKey().label().equals(PeriodLabel.NONE) || line.getValue().rangesKept() > 0)
+        .filter(line ->
+            line.getKey().label().equals(PeriodLabel.NONE) || line.getValue().rangesKept() > 0)
         .map(Map.Entry::getKey)
         .toList();
   }
@@ -236,15 +235,14 @@ final class SimulatedStore implements Store, Tables {
     private void remember(K key) {
       V before = rows.get(key);
       long digestBefore = digest;
-      undo.push(
-          () -> {
-            digest = digestBefore;
-            if (before == null) {
-              rows.remove(key);
-            } else {
-              rows.put(key, before);
-            }
-          });
+      undo.push(() -> {
+        digest = digestBefore;
+        if (before == null) {
+          rows.remove(key);
+        } else {
+          rows.put(key, before);
+        }
+      });
     }
 
     /** The finaliser of SplitMix64, so that sums of rows do not cancel out. */

@@ -17,28 +17,27 @@ record Snapshot(long index, SimulatedStore rows) {
   /** What every member of a new cluster starts from. */
   static Snapshot genesis(Scenario scenario) {
     SimulatedStore rows = new SimulatedStore(CLUSTER_ID);
-    rows.writeOnly(
-        tables -> {
-          ReplicatedState.begin(tables, CLUSTER_ID);
-          ClusterRecord begun = tables.cluster();
-          tables.putCluster(
-              new ClusterRecord(
-                  begun.clusterId(),
-                  begun.epoch(),
-                  begun.featureLevel(),
-                  begun.applied(),
-                  begun.replicatedTimeMillis(),
-                  scenario.firstIncarnation(),
-                  begun.nextNamespaceNumber(),
-                  begun.rows(),
-                  scenario.rowsMax(),
-                  begun.members(),
-                  begun.clockMillis(),
-                  begun.current(),
-                  begun.secret(),
-                  begun.lineage(),
-                  EpochFloor.NONE));
-        });
+    rows.writeOnly(tables -> {
+      ReplicatedState.begin(tables, CLUSTER_ID);
+      ClusterRecord begun = tables.cluster();
+      tables.putCluster(
+          new ClusterRecord(
+              begun.clusterId(),
+              begun.epoch(),
+              begun.featureLevel(),
+              begun.applied(),
+              begun.replicatedTimeMillis(),
+              scenario.firstIncarnation(),
+              begun.nextNamespaceNumber(),
+              begun.rows(),
+              scenario.rowsMax(),
+              begun.members(),
+              begun.clockMillis(),
+              begun.current(),
+              begun.secret(),
+              begun.lineage(),
+              EpochFloor.NONE));
+    });
     return new Snapshot(begunIndex(rows), rows);
   }
 

@@ -200,11 +200,10 @@ final class VoterLink {
     process.later(
         CALL_MILLIS_MAX,
         () ->
-            call.end(
-                () -> {
-                  avoid(target);
-                  onTimeout.run();
-                }));
+            call.end(() -> {
+              avoid(target);
+              onTimeout.run();
+            }));
   }
 
   private void avoid(Member failed) {

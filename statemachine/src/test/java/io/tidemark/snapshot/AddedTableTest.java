@@ -60,12 +60,11 @@ final class AddedTableTest {
       store.writeOnly(AddedTableTest::fill);
       assertEquals(List.of(FIRST, LONG), store.read(view -> keysOf(view.table(Notes.TABLE), ACME)));
       assertEquals(3, notesIn(store));
-      store.writeOnly(
-          tables -> {
-            tables.table(Notes.TABLE).delete(FIRST);
-            tables.table(Notes.TABLE).put(LONG, EMPTY);
-            assertEquals(2, tables.table(Notes.TABLE).rows());
-          });
+      store.writeOnly(tables -> {
+        tables.table(Notes.TABLE).delete(FIRST);
+        tables.table(Notes.TABLE).put(LONG, EMPTY);
+        assertEquals(2, tables.table(Notes.TABLE).rows());
+      });
       assertEquals(EMPTY, store.read(view -> view.table(Notes.TABLE).get(LONG)));
     }
   }

@@ -66,11 +66,8 @@ final class SnapshotFileTest {
 
   /** Counts the rows of all tables, whichever budget they belong to. */
   private static long rows(Store store) {
-    return store.read(
-        view ->
-            Schema.CURRENT.tables().stream()
-                .mapToLong(table -> view.table(table.id()).rows())
-                .sum());
+    return store.read(view ->
+        Schema.CURRENT.tables().stream().mapToLong(table -> view.table(table.id()).rows()).sum());
   }
 
   @Test
@@ -91,15 +88,14 @@ final class SnapshotFileTest {
     int rows = 25_000;
     try (MemoryStore written = someState(1);
         CountingStore loaded = new CountingStore(new MemoryStore())) {
-      written.writeOnly(
-          tables -> {
-            for (int i = 0; i < rows; i++) {
-              LineKey line = new LineKey(TenantId.DEFAULT, 1 + i % 100, PeriodLabel.NONE);
-              tables
-                  .table(RangeRecord.TABLE)
-                  .put(new RangeKey(line, i), new RangeRecord(i + 1, NONE, 0, -1));
-            }
-          });
+      written.writeOnly(tables -> {
+        for (int i = 0; i < rows; i++) {
+          LineKey line = new LineKey(TenantId.DEFAULT, 1 + i % 100, PeriodLabel.NONE);
+          tables
+              .table(RangeRecord.TABLE)
+              .put(new RangeKey(line, i), new RangeRecord(i + 1, NONE, 0, -1));
+        }
+      });
       written.read(view -> SnapshotFile.write(view, file()));
       SnapshotFile.load(file(), loaded);
       assertEquals(written.read(StateHash::of), loaded.read(StateHash::of));

@@ -27,12 +27,11 @@ final class DroppedRowsTest {
   @Test
   void aSingleDeletedRowLeavesTheFiles() throws IOException {
     try (HybridStore store = HybridStore.openEmpty(directory.resolve("live"), 64 << 20)) {
-      store.writeOnly(
-          tables -> {
-            ReplicatedState.begin(tables, "4d0c1f5e-8d7b-4e2a-9c3f-0123456789ab");
-            tables.table(SeriesRecord.TABLE).put(keyOf(PURGED), new SeriesRecord(SECRET, 2));
-            tables.table(SeriesRecord.TABLE).put(keyOf(OTHER), new SeriesRecord("kept", 3));
-          });
+      store.writeOnly(tables -> {
+        ReplicatedState.begin(tables, "4d0c1f5e-8d7b-4e2a-9c3f-0123456789ab");
+        tables.table(SeriesRecord.TABLE).put(keyOf(PURGED), new SeriesRecord(SECRET, 2));
+        tables.table(SeriesRecord.TABLE).put(keyOf(OTHER), new SeriesRecord("kept", 3));
+      });
       assertTrue(checkpointHasSecret(store, "before"));
       store.writeOnly(tables -> tables.table(SeriesRecord.TABLE).delete(keyOf(PURGED)));
       assertTrue(checkpointHasSecret(store, "deleted"));

@@ -70,10 +70,9 @@ final class EncryptedStoreTest extends StoreConformance {
         Consumer<Tables> change = tables -> changeAndCompare(tables, expected, random);
         if (random.nextInt(5) == 0) {
           Consumer<Tables> failing =
-              change.andThen(
-                  _ -> {
-                    throw new CancellationException();
-                  });
+              change.andThen(_ -> {
+                throw new CancellationException();
+              });
           assertThrows(CancellationException.class, () -> store.writeOnly(failing));
         } else {
           store.writeOnly(change);
@@ -86,16 +85,12 @@ final class EncryptedStoreTest extends StoreConformance {
           store.read(view -> scan(view, TransactionDeadline.first(false), Integer.MAX_VALUE)));
 
       List<TransactionDeadline> unordered = new ArrayList<>();
-      store.read(
-          view -> {
-            view.table(TransactionDeadline.TABLE)
-                .scanUnordered(
-                    TransactionDeadline.first(false),
-                    null,
-                    _ -> true,
-                    (key, _) -> unordered.add(key));
-            return true;
-          });
+      store.read(view -> {
+        view.table(TransactionDeadline.TABLE)
+            .scanUnordered(
+                TransactionDeadline.first(false), null, _ -> true, (key, _) -> unordered.add(key));
+        return true;
+      });
       assertNotEquals(List.copyOf(committed), unordered);
       assertEquals(committed, new TreeSet<>(unordered));
       assertEquals(
@@ -146,16 +141,13 @@ final class EncryptedStoreTest extends StoreConformance {
           new TransactionDeadline(false, 1, new TransactionKey(TenantId.DEFAULT, "t" + i)));
     }
     try (HybridStore store = newStore()) {
-      store.writeOnly(
-          tables ->
-              expected.forEach(
-                  key -> tables.table(TransactionDeadline.TABLE).put(key, OneRow.KEY)));
+      store.writeOnly(tables ->
+          expected.forEach(key -> tables.table(TransactionDeadline.TABLE).put(key, OneRow.KEY)));
       for (TransactionDeadline next : expected) {
-        store.writeOnly(
-            tables -> {
-              assertEquals(List.of(next), scan(tables, TransactionDeadline.first(false), 1));
-              tables.table(TransactionDeadline.TABLE).delete(next);
-            });
+        store.writeOnly(tables -> {
+          assertEquals(List.of(next), scan(tables, TransactionDeadline.first(false), 1));
+          tables.table(TransactionDeadline.TABLE).delete(next);
+        });
       }
     }
   }
@@ -169,27 +161,26 @@ final class EncryptedStoreTest extends StoreConformance {
       }
     }
     try (HybridStore store = newStore()) {
-      store.writeOnly(
-          tables -> {
-            Table<PoolNumberKey, PoolNumberRecord> table = tables.table(PoolNumberRecord.TABLE);
-            all.forEach(key -> table.put(key, new PoolNumberRecord("h", TimeWindow.EMPTY, 1)));
-            for (int i = 0; i < all.size(); i += 30) {
-              NamespaceKey pool = all.get(i).pool();
-              List<PoolNumberKey> found = new ArrayList<>();
-              table.scanNumbers(
-                  new PoolNumberKey(pool, 0),
-                  key -> key.pool().equals(pool),
-                  (key, _) -> found.add(key));
-              assertEquals(all.subList(i, i + 30), found);
-            }
-            List<PoolNumberKey> found = new ArrayList<>();
-            table.scanUnordered(
-                new PoolNumberKey(NamespaceKey.first(TENANTS.getFirst()), 0),
-                null,
-                key -> key.pool().tenant().equals(TENANTS.getFirst()),
-                (key, _) -> found.add(key));
-            assertEquals(all.subList(0, 300), found.stream().sorted().toList());
-          });
+      store.writeOnly(tables -> {
+        Table<PoolNumberKey, PoolNumberRecord> table = tables.table(PoolNumberRecord.TABLE);
+        all.forEach(key -> table.put(key, new PoolNumberRecord("h", TimeWindow.EMPTY, 1)));
+        for (int i = 0; i < all.size(); i += 30) {
+          NamespaceKey pool = all.get(i).pool();
+          List<PoolNumberKey> found = new ArrayList<>();
+          table.scanNumbers(
+              new PoolNumberKey(pool, 0),
+              key -> key.pool().equals(pool),
+              (key, _) -> found.add(key));
+          assertEquals(all.subList(i, i + 30), found);
+        }
+        List<PoolNumberKey> found = new ArrayList<>();
+        table.scanUnordered(
+            new PoolNumberKey(NamespaceKey.first(TENANTS.getFirst()), 0),
+            null,
+            key -> key.pool().tenant().equals(TENANTS.getFirst()),
+            (key, _) -> found.add(key));
+        assertEquals(all.subList(0, 300), found.stream().sorted().toList());
+      });
     }
   }
 }

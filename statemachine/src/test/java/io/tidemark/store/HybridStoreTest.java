@@ -65,9 +65,8 @@ final class HybridStoreTest extends StoreConformance {
         CompletableFuture<?> checkpoint =
             CompletableFuture.runAsync(() -> store.checkpoint(target, view -> true));
         for (int i = 0; i < 100 || !checkpoint.isDone(); i++) {
-          store.writeOnly(
-              tables ->
-                  changeAndCompare(tables.table(TransactionDeadline.TABLE), expected, random));
+          store.writeOnly(tables ->
+              changeAndCompare(tables.table(TransactionDeadline.TABLE), expected, random));
           store.read(
               view -> compare(view.table(TransactionDeadline.TABLE), expected, deadline(random)));
         }
@@ -118,19 +117,17 @@ final class HybridStoreTest extends StoreConformance {
     try (HybridStore store = newCluster();
         ExecutorService threads = Executors.newFixedThreadPool(2)) {
       Future<?> writer =
-          threads.submit(
-              () -> {
-                while (!done.get()) {
-                  appendEvent(store);
-                }
-              });
+          threads.submit(() -> {
+            while (!done.get()) {
+              appendEvent(store);
+            }
+          });
       Future<?> reader =
-          threads.submit(
-              () -> {
-                while (!done.get()) {
-                  store.read(HybridStoreTest::requireOneEventPerEntry);
-                }
-              });
+          threads.submit(() -> {
+            while (!done.get()) {
+              store.read(HybridStoreTest::requireOneEventPerEntry);
+            }
+          });
       try {
         for (int i = 0; i < 10; i++) {
           Path target = directory.resolve("checkpoint-" + i);
@@ -173,12 +170,10 @@ final class HybridStoreTest extends StoreConformance {
       Files.write(table, bytes);
     }
     try (HybridStore store = HybridStore.openCheckpoint(reopened, MAP_BYTES, null)) {
-      assertCorrupt(
-          () ->
-              store.read(
-                  view ->
-                      LongStream.range(0, 2_000)
-                          .allMatch(number -> view.table(EventRecord.TABLE).get(number) != null)));
+      assertCorrupt(() ->
+          store.read(view ->
+              LongStream.range(0, 2_000)
+                  .allMatch(number -> view.table(EventRecord.TABLE).get(number) != null)));
       assertCorrupt(
           () -> store.writeOnly(tables -> tables.table(EventRecord.TABLE).scanAll((_, _) -> true)));
       assertCorrupt(() -> store.verifyHistory(() -> true));
@@ -239,14 +234,12 @@ final class HybridStoreTest extends StoreConformance {
 
   /** Advances the log index in LMDB, and stores an event with that number in RocksDB. */
   private static void appendEvent(Store store) {
-    store.writeOnly(
-        tables -> {
-          long index = tables.cluster().applied().index() + 1;
-          ReplicatedState.advance(tables, new LogPosition(1, index));
-          String line =
-              UUID.nameUUIDFromBytes(Long.toString(index).getBytes(StandardCharsets.UTF_8))
-                  .toString();
-          tables.table(EventRecord.TABLE).put(index, new EventRecord(TenantId.DEFAULT, 0, line));
-        });
+    store.writeOnly(tables -> {
+      long index = tables.cluster().applied().index() + 1;
+      ReplicatedState.advance(tables, new LogPosition(1, index));
+      String line =
+          UUID.nameUUIDFromBytes(Long.toString(index).getBytes(StandardCharsets.UTF_8)).toString();
+      tables.table(EventRecord.TABLE).put(index, new EventRecord(TenantId.DEFAULT, 0, line));
+    });
   }
 }

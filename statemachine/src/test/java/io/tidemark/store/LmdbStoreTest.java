@@ -199,12 +199,11 @@ final class LmdbStoreTest extends StoreConformance {
     try (LmdbStore store =
         LmdbStore.openEmpty(directory.resolve("measured"), MAP_BYTES, Schema.CURRENT)) {
       long before = store.mapUsedBytes();
-      store.writeOnly(
-          tables -> {
-            for (int i = 1; i <= 5_000; i++) {
-              tables.table(LineRecord.TABLE).put(line("a", i, ""), mark(i));
-            }
-          });
+      store.writeOnly(tables -> {
+        for (int i = 1; i <= 5_000; i++) {
+          tables.table(LineRecord.TABLE).put(line("a", i, ""), mark(i));
+        }
+      });
       long after = store.mapUsedBytes();
       assertTrue(before > 0 && after > before + 5_000 * 20 && after <= MAP_BYTES, after + " bytes");
     }
@@ -226,13 +225,11 @@ final class LmdbStoreTest extends StoreConformance {
       List<Future<Boolean>> readers = new ArrayList<>();
       for (int i = 0; i < LmdbStore.READERS_MAX * 2; i++) {
         readers.add(
-            threads.submit(
-                () ->
-                    store.read(
-                        view -> {
-                          inside.countDown();
-                          return awaitAll(inside);
-                        })));
+            threads.submit(() ->
+                store.read(view -> {
+                  inside.countDown();
+                  return awaitAll(inside);
+                })));
       }
       for (Future<Boolean> reader : readers) {
         assertTrue(reader.get(20, TimeUnit.SECONDS));

@@ -57,12 +57,11 @@ final class RowSizeTest {
       long before = store.mapUsedBytes();
       for (int first = 0; first < ROWS; first += 1_000) {
         int from = first;
-        store.writeOnly(
-            tables -> {
-              for (int i = from; i < from + 1_000; i++) {
-                row.put(tables, i);
-              }
-            });
+        store.writeOnly(tables -> {
+          for (int i = from; i < from + 1_000; i++) {
+            row.put(tables, i);
+          }
+        });
       }
       return (store.mapUsedBytes() - before) / ROWS;
     }

@@ -39,12 +39,11 @@ final class RowSorterTest {
       assertEquals(runBytesMax == RUN_BYTES, files().size() > 1);
       List<Integer> found = new ArrayList<>();
       assertTrue(
-          sorter.drain(
-              (key, record) -> {
-                int number = ByteBuffer.wrap(key).getInt();
-                assertArrayEquals(row(number).record(), record);
-                return found.add(number);
-              }));
+          sorter.drain((key, record) -> {
+            int number = ByteBuffer.wrap(key).getInt();
+            assertArrayEquals(row(number).record(), record);
+            return found.add(number);
+          }));
       assertEquals(IntStream.range(0, ROWS).boxed().toList(), found);
       assertEquals(List.of(), files());
     }
@@ -80,14 +79,13 @@ final class RowSorterTest {
       assertTrue(files().size() > MERGED_RUNS_MAX * MERGED_RUNS_MAX);
       assertEquals(3, heartbeats);
       List<Integer> found = new ArrayList<>();
-      sorter.drain(
-          (key, _) -> {
-            if (found.isEmpty()) {
-              assertEquals(MERGED_RUNS_MAX, work.toFile().list().length);
-              assertTrue(heartbeats >= 6, "heartbeats: " + heartbeats);
-            }
-            return found.add(ByteBuffer.wrap(key).getInt());
-          });
+      sorter.drain((key, _) -> {
+        if (found.isEmpty()) {
+          assertEquals(MERGED_RUNS_MAX, work.toFile().list().length);
+          assertTrue(heartbeats >= 6, "heartbeats: " + heartbeats);
+        }
+        return found.add(ByteBuffer.wrap(key).getInt());
+      });
       assertEquals(IntStream.range(0, ROWS).boxed().toList(), found);
       assertEquals(List.of(), files());
     }

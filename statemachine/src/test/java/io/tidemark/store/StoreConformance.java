@@ -75,11 +75,10 @@ abstract class StoreConformance {
   @Test
   void writtenRowsCanBeRead() {
     ClusterRecord cluster = ClusterRecord.genesis(CLUSTER_ID);
-    store.writeOnly(
-        tables -> {
-          tables.putCluster(cluster);
-          tables.table(LineRecord.TABLE).put(line("a", 1, ""), mark(10));
-        });
+    store.writeOnly(tables -> {
+      tables.putCluster(cluster);
+      tables.table(LineRecord.TABLE).put(line("a", 1, ""), mark(10));
+    });
     assertEquals(cluster, store.read(view -> view.cluster()));
     assertEquals(Optional.of(mark(10)), stored(store, line("a", 1, "")));
     assertEquals(Optional.empty(), stored(store, line("a", 2, "")));
@@ -87,18 +86,17 @@ abstract class StoreConformance {
 
   @Test
   void aTransactionReadsItsOwnWrites() {
-    store.writeOnly(
-        tables -> {
-          Table<LineKey, LineRecord> lines = tables.table(LineRecord.TABLE);
-          lines.put(line("a", 1, ""), mark(1));
-          lines.put(line("a", 1, ""), mark(2));
-          lines.put(line("a", 2, ""), mark(3));
-          assertEquals(mark(2), lines.get(line("a", 1, "")));
-          lines.delete(line("a", 1, ""));
-          lines.delete(line("never", 1, ""));
-          assertNull(lines.get(line("a", 1, "")));
-          assertEquals(List.of(line("a", 2, "")), keys(lines, line("0", 1, "")));
-        });
+    store.writeOnly(tables -> {
+      Table<LineKey, LineRecord> lines = tables.table(LineRecord.TABLE);
+      lines.put(line("a", 1, ""), mark(1));
+      lines.put(line("a", 1, ""), mark(2));
+      lines.put(line("a", 2, ""), mark(3));
+      assertEquals(mark(2), lines.get(line("a", 1, "")));
+      lines.delete(line("a", 1, ""));
+      lines.delete(line("never", 1, ""));
+      assertNull(lines.get(line("a", 1, "")));
+      assertEquals(List.of(line("a", 2, "")), keys(lines, line("0", 1, "")));
+    });
     assertEquals(
         List.of(line("a", 2, "")),
         store.read(view -> keys(view.table(LineRecord.TABLE), line("0", 1, ""))));
@@ -118,14 +116,13 @@ abstract class StoreConformance {
         assertThrows(
             IllegalStateException.class,
             () ->
-                store.writeOnly(
-                    tables -> {
-                      tables.putCluster(ClusterRecord.genesis(CLUSTER_ID));
-                      tables.table(LineRecord.TABLE).put(line("a", 1, ""), mark(2));
-                      tables.table(LineRecord.TABLE).put(line("b", 1, ""), mark(2));
-                      tables.table(LineRecord.TABLE).delete(line("a", 1, ""));
-                      throw thrown;
-                    }));
+                store.writeOnly(tables -> {
+                  tables.putCluster(ClusterRecord.genesis(CLUSTER_ID));
+                  tables.table(LineRecord.TABLE).put(line("a", 1, ""), mark(2));
+                  tables.table(LineRecord.TABLE).put(line("b", 1, ""), mark(2));
+                  tables.table(LineRecord.TABLE).delete(line("a", 1, ""));
+                  throw thrown;
+                }));
     assertSame(thrown, caught);
     assertEquals(Optional.of(mark(1)), stored(store, line("a", 1, "")));
     assertEquals(Optional.empty(), stored(store, line("b", 1, "")));
@@ -165,11 +162,10 @@ abstract class StoreConformance {
 
   @Test
   void aScanStartsAtTheFirstKeyAtOrAboveTheGivenOne() {
-    store.writeOnly(
-        tables -> {
-          tables.table(RangeRecord.TABLE).put(new RangeKey(line("a", 1, ""), 10), range(20));
-          tables.table(RangeRecord.TABLE).put(new RangeKey(line("a", 1, ""), 30), range(40));
-        });
+    store.writeOnly(tables -> {
+      tables.table(RangeRecord.TABLE).put(new RangeKey(line("a", 1, ""), 10), range(20));
+      tables.table(RangeRecord.TABLE).put(new RangeKey(line("a", 1, ""), 30), range(40));
+    });
     RangeKey between = new RangeKey(line("a", 1, ""), 11);
     assertEquals(
         List.of(new RangeKey(line("a", 1, ""), 30)),
@@ -180,52 +176,47 @@ abstract class StoreConformance {
 
   @Test
   void theVisitorCanStopAScan() {
-    store.writeOnly(
-        tables -> {
-          for (int i = 1; i <= 5; i++) {
-            tables.table(LineRecord.TABLE).put(line("a", i, ""), mark(i));
-          }
-        });
+    store.writeOnly(tables -> {
+      for (int i = 1; i <= 5; i++) {
+        tables.table(LineRecord.TABLE).put(line("a", i, ""), mark(i));
+      }
+    });
     List<Long> seen = new ArrayList<>();
-    store.read(
-        view -> {
-          view.table(LineRecord.TABLE)
-              .scan(
-                  line("a", 2, ""),
-                  (key, value) -> {
-                    seen.add(value.highWaterMark());
-                    return seen.size() < 2;
-                  });
-          return true;
-        });
+    store.read(view -> {
+      view.table(LineRecord.TABLE)
+          .scan(
+              line("a", 2, ""),
+              (key, value) -> {
+                seen.add(value.highWaterMark());
+                return seen.size() < 2;
+              });
+      return true;
+    });
     assertEquals(List.of(2L, 3L), seen);
   }
 
   @Test
   void aVisitorMayReadThisTableAndOthers() {
-    store.writeOnly(
-        tables -> {
-          tables.table(LineRecord.TABLE).put(line("a", 1, ""), mark(1));
-          tables.table(LineRecord.TABLE).put(line("a", 2, ""), mark(2));
-          tables.table(RangeRecord.TABLE).put(new RangeKey(line("a", 1, ""), 7), range(9));
-        });
+    store.writeOnly(tables -> {
+      tables.table(LineRecord.TABLE).put(line("a", 1, ""), mark(1));
+      tables.table(LineRecord.TABLE).put(line("a", 2, ""), mark(2));
+      tables.table(RangeRecord.TABLE).put(new RangeKey(line("a", 1, ""), 7), range(9));
+    });
     List<LineRecord> seen = new ArrayList<>();
-    store.read(
-        view -> {
-          view.table(LineRecord.TABLE)
-              .scan(
-                  line("a", 1, ""),
-                  (key, value) -> {
-                    assertEquals(value, view.table(LineRecord.TABLE).get(key));
-                    assertEquals(
-                        1,
-                        keys(view.table(RangeRecord.TABLE), new RangeKey(line("a", 1, ""), 0))
-                            .size());
-                    seen.add(value);
-                    return true;
-                  });
-          return true;
-        });
+    store.read(view -> {
+      view.table(LineRecord.TABLE)
+          .scan(
+              line("a", 1, ""),
+              (key, value) -> {
+                assertEquals(value, view.table(LineRecord.TABLE).get(key));
+                assertEquals(
+                    1,
+                    keys(view.table(RangeRecord.TABLE), new RangeKey(line("a", 1, ""), 0)).size());
+                seen.add(value);
+                return true;
+              });
+      return true;
+    });
     assertEquals(List.of(mark(1), mark(2)), seen);
   }
 
@@ -236,26 +227,22 @@ abstract class StoreConformance {
     CountDownLatch readingBegan = new CountDownLatch(1);
     CountDownLatch committed = new CountDownLatch(1);
     Future<?> writer =
-        threads.submit(
-            () ->
-                store.writeOnly(
-                    tables -> {
-                      tables.table(LineRecord.TABLE).put(line("a", 1, ""), mark(2));
-                      written.countDown();
-                      await(readingBegan);
-                    }));
+        threads.submit(() ->
+            store.writeOnly(tables -> {
+              tables.table(LineRecord.TABLE).put(line("a", 1, ""), mark(2));
+              written.countDown();
+              await(readingBegan);
+            }));
     Future<?> reader =
-        threads.submit(
-            () ->
-                store.read(
-                    view -> {
-                      await(written);
-                      assertEquals(mark(1), view.table(LineRecord.TABLE).get(line("a", 1, "")));
-                      readingBegan.countDown();
-                      await(committed);
-                      assertEquals(mark(1), view.table(LineRecord.TABLE).get(line("a", 1, "")));
-                      return true;
-                    }));
+        threads.submit(() ->
+            store.read(view -> {
+              await(written);
+              assertEquals(mark(1), view.table(LineRecord.TABLE).get(line("a", 1, "")));
+              readingBegan.countDown();
+              await(committed);
+              assertEquals(mark(1), view.table(LineRecord.TABLE).get(line("a", 1, "")));
+              return true;
+            }));
     get(writer);
     committed.countDown();
     get(reader);
@@ -267,29 +254,26 @@ abstract class StoreConformance {
     store.writeOnly(tables -> ReplicatedState.begin(tables, CLUSTER_ID));
     store.writeOnly(tables -> applyIndex(tables, 0));
     Future<?> writer =
-        threads.submit(
-            () -> {
-              for (long next = 1; next <= 2_000; next++) {
-                long index = next;
-                assertThrows(
-                    IllegalStateException.class,
-                    () ->
-                        store.writeOnly(
-                            tables -> {
-                              ReplicatedState.advance(tables, new LogPosition(1, 2 * index));
-                              throw new IllegalStateException("on purpose");
-                            }));
-                store.writeOnly(tables -> applyIndex(tables, index));
-              }
-            });
+        threads.submit(() -> {
+          for (long next = 1; next <= 2_000; next++) {
+            long index = next;
+            assertThrows(
+                IllegalStateException.class,
+                () ->
+                    store.writeOnly(tables -> {
+                      ReplicatedState.advance(tables, new LogPosition(1, 2 * index));
+                      throw new IllegalStateException("on purpose");
+                    }));
+            store.writeOnly(tables -> applyIndex(tables, index));
+          }
+        });
     while (!writer.isDone()) {
-      store.read(
-          view -> {
-            assertEquals(
-                mark(view.cluster().applied().index()),
-                view.table(LineRecord.TABLE).get(line("a", 1, "")));
-            return true;
-          });
+      store.read(view -> {
+        assertEquals(
+            mark(view.cluster().applied().index()),
+            view.table(LineRecord.TABLE).get(line("a", 1, "")));
+        return true;
+      });
     }
     writer.get();
     assertEquals(2_000, store.read(View::cluster).applied().index());
@@ -320,11 +304,10 @@ abstract class StoreConformance {
   void aViewAndItsTablesAreInvalidAfterTheirTransaction() {
     AtomicReference<ReadableTable<LineKey, LineRecord>> leaked = new AtomicReference<>();
     AtomicReference<Tables> leakedTables = new AtomicReference<>();
-    store.read(
-        view -> {
-          leaked.set(view.table(LineRecord.TABLE));
-          return true;
-        });
+    store.read(view -> {
+      leaked.set(view.table(LineRecord.TABLE));
+      return true;
+    });
     store.writeOnly(leakedTables::set);
     assertThrows(IllegalStateException.class, () -> leaked.get().get(line("a", 1, "")));
     assertThrows(IllegalStateException.class, () -> keys(leaked.get(), line("a", 1, "")));
@@ -349,11 +332,10 @@ abstract class StoreConformance {
   @Test
   void aReadInsideAWriteSeesTheStateBeforeTheWrite() {
     store.writeOnly(tables -> tables.table(LineRecord.TABLE).put(line("a", 1, ""), mark(1)));
-    store.writeOnly(
-        tables -> {
-          tables.table(LineRecord.TABLE).put(line("a", 1, ""), mark(2));
-          assertEquals(Optional.of(mark(1)), stored(store, line("a", 1, "")));
-        });
+    store.writeOnly(tables -> {
+      tables.table(LineRecord.TABLE).put(line("a", 1, ""), mark(2));
+      assertEquals(Optional.of(mark(1)), stored(store, line("a", 1, "")));
+    });
   }
 
   @Test
@@ -370,15 +352,13 @@ abstract class StoreConformance {
     CountDownLatch began = new CountDownLatch(1);
     CountDownLatch goOn = new CountDownLatch(1);
     Future<?> reader =
-        threads.submit(
-            () ->
-                store.read(
-                    view -> {
-                      began.countDown();
-                      await(goOn);
-                      assertEquals(mark(1), view.table(LineRecord.TABLE).get(line("a", 1, "")));
-                      return true;
-                    }));
+        threads.submit(() ->
+            store.read(view -> {
+              began.countDown();
+              await(goOn);
+              assertEquals(mark(1), view.table(LineRecord.TABLE).get(line("a", 1, "")));
+              return true;
+            }));
     await(began);
     Future<?> closing = threads.submit(store::close);
     assertThrows(TimeoutException.class, () -> closing.get(200, TimeUnit.MILLISECONDS));
@@ -392,11 +372,10 @@ abstract class StoreConformance {
     assertThrows(
         IllegalStateException.class,
         () ->
-            store.read(
-                view -> {
-                  store.close();
-                  return true;
-                }));
+            store.read(view -> {
+              store.close();
+              return true;
+            }));
     assertEquals("open", store.read(view -> "open"));
   }
 

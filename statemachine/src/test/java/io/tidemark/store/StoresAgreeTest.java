@@ -141,14 +141,13 @@ final class StoresAgreeTest {
           batch.add(
               tables -> assertEquals(replies, ReplicatedState.apply(tables, position, entry)));
         }
-        batched.write(
-            stored ->
-                BatchTables.change(
-                    stored,
-                    tables -> {
-                      batch.forEach(step -> step.accept(tables));
-                      return batch;
-                    }));
+        batched.write(stored ->
+            BatchTables.change(
+                stored,
+                tables -> {
+                  batch.forEach(step -> step.accept(tables));
+                  return batch;
+                }));
         assertEquals(single.read(StateHash::of), batched.read(StateHash::of));
         assertEquals(single.historyTotals().tables(), batched.historyTotals().tables());
       }
@@ -253,14 +252,13 @@ final class StoresAgreeTest {
         replies.forEach(reply -> met.add(sortOf(reply.outcome().getClass())));
       }
       TenantId gone = new TenantId("gone");
-      store.writeOnly(
-          tables ->
-              tables
-                  .table(DeletedTenant.TABLE)
-                  .put(
-                      gone,
-                      new DeletedTenant(
-                          new TenantRecord(gone, TenantLimits.NONE, 0, 0, 0, 0), 0, true, 0)));
+      store.writeOnly(tables ->
+          tables
+              .table(DeletedTenant.TABLE)
+              .put(
+                  gone,
+                  new DeletedTenant(
+                      new TenantRecord(gone, TenantLimits.NONE, 0, 0, 0, 0), 0, true, 0)));
       Command purge =
           new TenantCommand.PurgeRows(
               gone, new TenantCommand.Keys<>(DailyUsage.TABLE, List.of()), true);

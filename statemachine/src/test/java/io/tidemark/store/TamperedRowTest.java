@@ -72,19 +72,14 @@ final class TamperedRowTest {
         Map.of(NamespaceRecord.TABLE, LineRecord.TABLE, LeaseRecord.TABLE, PoolRecord.TABLE);
     // A store without a key writes the bytes as they are, with a valid CRC.
     try (LmdbStore store = LmdbStore.openEmpty(directory, MAP_BYTES, Schema.CURRENT)) {
-      visibleAndHidden.forEach(
-          (table, other) ->
-              store.writeTables(
-                  tables -> {
-                    Row row = stored(table, other, change);
-                    tables.rows(table).put(row.key(), row.record());
-                    RowCipher cipher = new RowCipher(dataKey, table.tag(), false);
-                    check(
-                        new EncryptedRows(tables.rows(table), cipher, directory, null),
-                        change,
-                        false);
-                    return true;
-                  }));
+      visibleAndHidden.forEach((table, other) ->
+          store.writeTables(tables -> {
+            Row row = stored(table, other, change);
+            tables.rows(table).put(row.key(), row.record());
+            RowCipher cipher = new RowCipher(dataKey, table.tag(), false);
+            check(new EncryptedRows(tables.rows(table), cipher, directory, null), change, false);
+            return true;
+          }));
     }
   }
 
@@ -98,13 +93,12 @@ final class TamperedRowTest {
         RocksDatabase.open(directory.resolve("history"), RocksDatabase.Mode.CREATE, dataKey)) {
       Map<byte[], byte[]> changes = new TreeMap<>(Arrays::compareUnsigned);
       Map<Integer, TableTotals> totals = new HashMap<>();
-      visibleAndHidden.forEach(
-          (table, other) -> {
-            Row row = stored(table, other, change);
-            changes.put(HistoryTables.key(table.tag(), row.key()), row.record());
-            totals.put(
-                table.tag(), TableTotals.EMPTY.plus(HistoryTables.key(table.tag(), KEY), RECORD));
-          });
+      visibleAndHidden.forEach((table, other) -> {
+        Row row = stored(table, other, change);
+        changes.put(HistoryTables.key(table.tag(), row.key()), row.record());
+        totals.put(
+            table.tag(), TableTotals.EMPTY.plus(HistoryTables.key(table.tag(), KEY), RECORD));
+      });
       database.write(changes);
       database.writeTotals(new HistoryTotals(0, totals));
       History history = new History(database);

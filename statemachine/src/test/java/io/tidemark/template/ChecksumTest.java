@@ -46,37 +46,34 @@ class ChecksumTest {
 
   @Test
   void oneWrongDigitIsDetected() {
-    forAll(
-        any -> {
-          Checksum checksum = any.of(Checksum.values());
-          long number = any.longIn(0, Long.MAX_VALUE);
-          int place = any.intIn(0, 18);
-          int change = any.intIn(1, 9);
+    forAll(any -> {
+      Checksum checksum = any.of(Checksum.values());
+      long number = any.longIn(0, Long.MAX_VALUE);
+      int place = any.intIn(0, 18);
+      int change = any.intIn(1, 9);
 
-          String text = "%019d".formatted(number);
-          int digit = text.charAt(place) - '0';
-          String wrong =
-              text.substring(0, place) + (digit + change) % 10 + text.substring(place + 1);
-          assertNotEquals(checksum.over(text), checksum.over(wrong));
-        });
+      String text = "%019d".formatted(number);
+      int digit = text.charAt(place) - '0';
+      String wrong = text.substring(0, place) + (digit + change) % 10 + text.substring(place + 1);
+      assertNotEquals(checksum.over(text), checksum.over(wrong));
+    });
   }
 
   @Test
   void swappedDigitsAreDetectedExcept0And9ByLuhnAndADistanceOf5ByGs1() {
-    forAll(
-        any -> {
-          Checksum checksum = any.of(Checksum.values());
-          long number = any.longIn(0, Long.MAX_VALUE);
-          int place = any.intIn(0, 17);
+    forAll(any -> {
+      Checksum checksum = any.of(Checksum.values());
+      long number = any.longIn(0, Long.MAX_VALUE);
+      int place = any.intIn(0, 17);
 
-          String text = "%019d".formatted(number);
-          char a = text.charAt(place);
-          char b = text.charAt(place + 1);
-          int blindTo = checksum == Checksum.LUHN ? 9 : checksum == Checksum.GS1 ? 5 : 0;
-          boolean blind = Math.abs(a - b) == blindTo;
-          any.assume(a != b && !blind);
-          String wrong = text.substring(0, place) + b + a + text.substring(place + 2);
-          assertNotEquals(checksum.over(text), checksum.over(wrong));
-        });
+      String text = "%019d".formatted(number);
+      char a = text.charAt(place);
+      char b = text.charAt(place + 1);
+      int blindTo = checksum == Checksum.LUHN ? 9 : checksum == Checksum.GS1 ? 5 : 0;
+      boolean blind = Math.abs(a - b) == blindTo;
+      any.assume(a != b && !blind);
+      String wrong = text.substring(0, place) + b + a + text.substring(place + 2);
+      assertNotEquals(checksum.over(text), checksum.over(wrong));
+    });
   }
 }

@@ -84,13 +84,11 @@ class DocumentTemplatePropertiesTest {
             assertEquals(Set.of(document.id()), template.spellings(document.id()), what);
             assertEquals(template.printsDocumentDate(), read.date().isPresent(), what);
             read.date()
-                .ifPresent(
-                    earliest -> {
-                      assertFalse(earliest.isAfter(document.date()), what);
-                      assertTrue(template.printsSameDate(earliest, document.date()), what);
-                      assertEquals(
-                          document.id(), print(template, document.identity(), earliest), what);
-                    });
+                .ifPresent(earliest -> {
+                  assertFalse(earliest.isAfter(document.date()), what);
+                  assertTrue(template.printsSameDate(earliest, document.date()), what);
+                  assertEquals(document.id(), print(template, document.identity(), earliest), what);
+                });
           }
         });
   }

@@ -40,18 +40,17 @@ class TemplateDocumentTest {
     List<List<String>> rows = table("| template | reset | because it |");
     assertTrue(rows.size() >= 19, "rows: " + rows.size());
     return rows.stream()
-        .map(
-            row ->
-                dynamicTest(
-                    row.getFirst() + " " + row.get(1),
-                    () -> {
-                      MalformedTemplateException refused =
-                          assertThrows(
-                              MalformedTemplateException.class,
-                              () -> Template.compile(row.get(0), recurrence(row.get(1))));
-                      String message = String.valueOf(refused.getMessage());
-                      assertTrue(message.contains(row.get(2)), message);
-                    }));
+        .map(row ->
+            dynamicTest(
+                row.getFirst() + " " + row.get(1),
+                () -> {
+                  MalformedTemplateException refused =
+                      assertThrows(
+                          MalformedTemplateException.class,
+                          () -> Template.compile(row.get(0), recurrence(row.get(1))));
+                  String message = String.valueOf(refused.getMessage());
+                  assertTrue(message.contains(row.get(2)), message);
+                }));
   }
 
   @Test
@@ -100,11 +99,10 @@ class TemplateDocumentTest {
         .dropWhile(line -> !line.equals(header))
         .skip(2)
         .takeWhile(line -> line.startsWith("|"))
-        .map(
-            line ->
-                Arrays.stream(line.substring(1, line.length() - 1).split("\\|", -1))
-                    .map(cell -> cell.strip().replace("`", ""))
-                    .toList())
+        .map(line ->
+            Arrays.stream(line.substring(1, line.length() - 1).split("\\|", -1))
+                .map(cell -> cell.strip().replace("`", ""))
+                .toList())
         .toList();
   }
 }

@@ -85,9 +85,8 @@ public final class AsyncDocuments {
     }
     // A future of its own, so that cancelling it skips the remaining batches.
     var _ =
-        total.handle(
-            (sum, failure) ->
-                failure == null ? result.complete(sum) : result.completeExceptionally(failure));
+        total.handle((sum, failure) ->
+            failure == null ? result.complete(sum) : result.completeExceptionally(failure));
     return result;
   }
 
@@ -99,16 +98,15 @@ public final class AsyncDocuments {
             ClientRequest.post(
                 path + "/documents/import", Map.of("documents", batch, "dry_run", dryRun)),
             before::plus)
-        .exceptionallyCompose(
-            failure -> {
-              TidemarkException problem = TidemarkException.in(failure);
-              return CompletableFuture.failedFuture(
-                  problem == null || first == 0
-                      ? failure
-                      : problem.explained(
-                          "the first %d documents were %s; in the batch after them: %s"
-                              .formatted(first, dryRun ? "valid" : "imported", problem.detail())));
-            });
+        .exceptionallyCompose(failure -> {
+          TidemarkException problem = TidemarkException.in(failure);
+          return CompletableFuture.failedFuture(
+              problem == null || first == 0
+                  ? failure
+                  : problem.explained(
+                      "the first %d documents were %s; in the batch after them: %s"
+                          .formatted(first, dryRun ? "valid" : "imported", problem.detail())));
+        });
   }
 
   /** Continues after the last ID of another system. */

@@ -72,13 +72,12 @@ public final class AsyncTidemarkClient {
     CompletableFuture<Optional<T>> optional =
         found
             .thenApply(Optional::of)
-            .exceptionallyCompose(
-                failure -> {
-                  TidemarkException problem = TidemarkException.in(failure);
-                  return problem != null && problem.code().equals(code)
-                      ? CompletableFuture.completedFuture(Optional.empty())
-                      : CompletableFuture.failedFuture(failure);
-                });
+            .exceptionallyCompose(failure -> {
+              TidemarkException problem = TidemarkException.in(failure);
+              return problem != null && problem.code().equals(code)
+                  ? CompletableFuture.completedFuture(Optional.empty())
+                  : CompletableFuture.failedFuture(failure);
+            });
     return Waiting.cancelling(found, optional);
   }
 

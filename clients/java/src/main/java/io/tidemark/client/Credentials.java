@@ -64,13 +64,12 @@ sealed interface Credentials {
       var _ =
           value
               .orTimeout(millisMax, TimeUnit.MILLISECONDS)
-              .whenComplete(
-                  (_, failure) -> {
-                    if (failure != null) {
-                      task.cancel(true);
-                      threads.remove(task);
-                    }
-                  });
+              .whenComplete((_, failure) -> {
+                if (failure != null) {
+                  task.cancel(true);
+                  threads.remove(task);
+                }
+              });
       return value;
     }
 

@@ -60,12 +60,11 @@ final class DocumentExport {
         pages
             .apply(token)
             .thenAccept(page -> write(page, token.isEmpty(), written))
-            .exceptionally(
-                failure -> {
-                  result.completeExceptionally(
-                      failure instanceof CompletionException ? failure.getCause() : failure);
-                  return null;
-                });
+            .exceptionally(failure -> {
+              result.completeExceptionally(
+                  failure instanceof CompletionException ? failure.getCause() : failure);
+              return null;
+            });
   }
 
   private void write(DocumentPage page, boolean first, long written) {

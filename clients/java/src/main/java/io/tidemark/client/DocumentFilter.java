@@ -66,13 +66,12 @@ public final class DocumentFilter {
   String query(String pageToken) {
     StringBuilder query = new StringBuilder();
     (pageToken.isEmpty() ? this : with("page_token", pageToken))
-        .parameters.forEach(
-            (name, value) ->
-                query
-                    .append(query.length() == 0 ? '?' : '&')
-                    .append(name)
-                    .append('=')
-                    .append(ClientRequest.segment(value)));
+        .parameters.forEach((name, value) ->
+            query
+                .append(query.length() == 0 ? '?' : '&')
+                .append(name)
+                .append('=')
+                .append(ClientRequest.segment(value)));
     return query.toString();
   }
 

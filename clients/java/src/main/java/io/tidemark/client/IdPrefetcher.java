@@ -203,15 +203,14 @@ final class IdPrefetcher {
         // A source that throws must release its place among the fetches too.
         CompletableFuture.completedFuture(count)
             .thenCompose(source::fetch)
-            .handle(
-                (ids, failure) -> {
-                  if (ids != null) {
-                    add(count, ids, requestedAt);
-                  } else {
-                    fail(count, failure);
-                  }
-                  return count;
-                });
+            .handle((ids, failure) -> {
+              if (ids != null) {
+                add(count, ids, requestedAt);
+              } else {
+                fail(count, failure);
+              }
+              return count;
+            });
   }
 
   private void add(int count, List<String> ids, Clocks.Moment requestedAt) {

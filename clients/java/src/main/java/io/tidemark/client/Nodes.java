@@ -68,16 +68,15 @@ final class Nodes {
     var _ =
         transport
             .probe(node, READINESS, PROBE_MILLIS_MAX)
-            .handle(
-                (response, failure) -> {
-                  // A 4xx counts as up: it may come from a proxy that doesn't know the path.
-                  if (response != null && response.status() < 500) {
-                    node.markUp();
-                  } else {
-                    probeAfter(nextPauseMillis, node);
-                  }
-                  return node;
-                });
+            .handle((response, failure) -> {
+              // A 4xx counts as up: it may come from a proxy that doesn't know the path.
+              if (response != null && response.status() < 500) {
+                node.markUp();
+              } else {
+                probeAfter(nextPauseMillis, node);
+              }
+              return node;
+            });
   }
 
   /** Stops all further requests and probes. */

@@ -178,16 +178,12 @@ final class RetryingCall<T> {
             .response()
             .handle((response, failure) -> false)
             .completeOnTimeout(true, millis, TimeUnit.MILLISECONDS)
-            .thenAccept(
-                slow -> {
-                  if (slow) {
-                    guarded(
-                        () ->
-                            leave(
-                                attempt,
-                                noResponse(attempt.node(), describe(new TimeoutException()))));
-                  }
-                });
+            .thenAccept(slow -> {
+              if (slow) {
+                guarded(() ->
+                    leave(attempt, noResponse(attempt.node(), describe(new TimeoutException()))));
+              }
+            });
   }
 
   /** Starts a new round over all nodes after a delay. */
@@ -209,12 +205,11 @@ final class RetryingCall<T> {
     transport.later(
         millis,
         () ->
-            guarded(
-                () -> {
-                  if (step == pauseStep) {
-                    attempt();
-                  }
-                }));
+            guarded(() -> {
+              if (step == pauseStep) {
+                attempt();
+              }
+            }));
   }
 
   private void failIfExhausted() {

@@ -55,11 +55,10 @@ final class TransactionBlockTest {
     assertEquals(State.OPEN, stateAfter(opened -> Thread.currentThread().interrupt()));
     assertEquals(
         State.OPEN,
-        stateAfter(
-            opened -> {
-              Thread.currentThread().interrupt();
-              throw new IOException();
-            }));
+        stateAfter(opened -> {
+          Thread.currentThread().interrupt();
+          throw new IOException();
+        }));
   }
 
   @Test

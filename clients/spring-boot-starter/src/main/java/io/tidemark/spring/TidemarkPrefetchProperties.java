@@ -39,16 +39,15 @@ record TidemarkPrefetchProperties(@DefaultValue Map<String, Namespace> prefetch)
   }
 
   void applyTo(TidemarkClient.Builder builder) {
-    prefetch.forEach(
-        (name, namespace) -> {
-          try {
-            builder.prefetch(name, namespace.settings());
-          } catch (IllegalArgumentException e) {
-            throw new IllegalArgumentException(
-                "tidemark.prefetch.%s needs an age-max of at least 1ms, and 1 <= held-min <= held-max"
-                    .formatted(name),
-                e);
-          }
-        });
+    prefetch.forEach((name, namespace) -> {
+      try {
+        builder.prefetch(name, namespace.settings());
+      } catch (IllegalArgumentException e) {
+        throw new IllegalArgumentException(
+            "tidemark.prefetch.%s needs an age-max of at least 1ms, and 1 <= held-min <= held-max"
+                .formatted(name),
+            e);
+      }
+    });
   }
 }

@@ -82,11 +82,10 @@ final class InvoiceNumberingTest {
   @Test
   void aRollbackCostsNoNumber() {
     UUID lost =
-        checkout.execute(
-            status -> {
-              status.setRollbackOnly();
-              return invoices.create(1);
-            });
+        checkout.execute(status -> {
+          status.setRollbackOnly();
+          return invoices.create(1);
+        });
     invoices.number(lost);
     invoices.number(commit(1));
 

@@ -110,9 +110,8 @@ record BenchResult(
         List.of("calls", "%d, %s/s".formatted(tally.succeeded(), perSecond(tally.succeeded()))));
     rows.add(List.of("ids", "%d, %s/s".formatted(tally.ids(), perSecond(tally.ids()))));
     latencies()
-        .forEach(
-            (name, millis) ->
-                rows.add(List.of("latency " + name.replace('_', '.'), millis + " ms")));
+        .forEach((name, millis) ->
+            rows.add(List.of("latency " + name.replace('_', '.'), millis + " ms")));
     rows.add(List.of("repeated", "%d of %d checked".formatted(tally.repeated(), tally.checked())));
     String failures =
         tally.failures().entrySet().stream()
@@ -126,9 +125,8 @@ record BenchResult(
   private Map<String, BigDecimal> latencies() {
     Histogram histogram = tally.latencies();
     Map<String, BigDecimal> millis = new LinkedHashMap<>();
-    PERCENTILES.forEach(
-        (name, percentile) ->
-            millis.put(name, rounded(histogram.getValueAtPercentile(percentile) / 1e3, 2)));
+    PERCENTILES.forEach((name, percentile) ->
+        millis.put(name, rounded(histogram.getValueAtPercentile(percentile) / 1e3, 2)));
     return millis;
   }
 

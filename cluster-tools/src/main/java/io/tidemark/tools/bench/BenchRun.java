@@ -77,14 +77,13 @@ final class BenchRun {
     try (threads;
         http) {
       for (HttpRequest request : requests()) {
-        threads.execute(
-            () -> {
-              try {
-                connection(request);
-              } finally {
-                running.countDown();
-              }
-            });
+        threads.execute(() -> {
+          try {
+            connection(request);
+          } finally {
+            running.countDown();
+          }
+        });
       }
       long last = ticker.nanos();
       while (!running.await(PROGRESS_MILLIS, TimeUnit.MILLISECONDS)) {

@@ -39,10 +39,9 @@ public record PeerTlsOverview(Cluster cluster) {
   public List<String> expiringCertificates(Instant now) {
     return new ClusterChecks(cluster)
         .expiringCertificates(now).entrySet().stream()
-            .map(
-                due ->
-                    "%s: its certificate for peers %s; replace its CA if that is what expires, or else renew it: tidemark certs renew %s"
-                        .formatted(due.getKey(), due.getValue(), due.getKey()))
+            .map(due ->
+                "%s: its certificate for peers %s; replace its CA if that is what expires, or else renew it: tidemark certs renew %s"
+                    .formatted(due.getKey(), due.getValue(), due.getKey()))
             .toList();
   }
 

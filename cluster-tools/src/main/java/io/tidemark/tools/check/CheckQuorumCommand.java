@@ -104,9 +104,8 @@ final class CheckQuorumCommand implements Callable<Integer> {
       case "history", "peers", "certificates" -> true;
       case "members" ->
           checks.voters().stream()
-              .anyMatch(
-                  voter ->
-                      voter.name().equals(finding.node()) && MemberCondition.of(voter).isFault());
+              .anyMatch(voter ->
+                  voter.name().equals(finding.node()) && MemberCondition.of(voter).isFault());
       default -> false;
     };
   }

@@ -33,10 +33,8 @@ public record ApiCall(
   private static final JsonMapper REQUESTS =
       ApiJson.MAPPER
           .rebuild()
-          .changeDefaultPropertyInclusion(
-              _ ->
-                  JsonInclude.Value.construct(
-                      JsonInclude.Include.NON_NULL, JsonInclude.Include.ALWAYS))
+          .changeDefaultPropertyInclusion(_ ->
+              JsonInclude.Value.construct(JsonInclude.Include.NON_NULL, JsonInclude.Include.ALWAYS))
           .build();
 
   public ApiCall {

@@ -96,15 +96,14 @@ record ClusterTable(
   private static String issuers(List<IssuerProcess> issuers) {
     List<List<String>> rows =
         issuers.stream()
-            .map(
-                issuer ->
-                    List.of(
-                        issuer.name(),
-                        number(issuer.incarnation()),
-                        issuer.httpAddress(),
-                        issuer.version(),
-                        issuer.startedAt().truncatedTo(ChronoUnit.SECONDS).toString(),
-                        text(issuer.zone())))
+            .map(issuer ->
+                List.of(
+                    issuer.name(),
+                    number(issuer.incarnation()),
+                    issuer.httpAddress(),
+                    issuer.version(),
+                    issuer.startedAt().truncatedTo(ChronoUnit.SECONDS).toString(),
+                    text(issuer.zone())))
             .toList();
     return rows.isEmpty() ? "" : "\n" + Columns.aligned(ISSUER_HEADER, rows);
   }

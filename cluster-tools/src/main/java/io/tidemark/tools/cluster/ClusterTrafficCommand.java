@@ -33,10 +33,8 @@ final class ClusterTrafficCommand implements Callable<Integer> {
     }
     List<List<String>> rows =
         response.as(Traffic.class).nodes().stream()
-            .map(
-                node ->
-                    Pages.cells(
-                        node.name(), node.role(), node.ids(), node.requests(), node.errors()))
+            .map(node ->
+                Pages.cells(node.name(), node.role(), node.ids(), node.requests(), node.errors()))
             .toList();
     CommandOutput.printRows(
         spec, client, response, List.of("NODE", "ROLE", "IDS", "REQUESTS", "ERRORS"), rows);

@@ -114,10 +114,9 @@ final class RollingRestartCommand implements Callable<Integer> {
         // In sync, a node that can't register has no new incarnation.
         .filter(node -> !node.isReady() || node.incarnation() > before.incarnation())
         .filter(Entry::lacksArchive)
-        .map(
-            node ->
-                "%s is back, but can't write the archive: %s; the nodes after it were left alone. Correct its access and run this command again, or restart them yourself, each after: tidemark node drain NAME"
-                    .formatted(node.name(), node.archiveFault()))
+        .map(node ->
+            "%s is back, but can't write the archive: %s; the nodes after it were left alone. Correct its access and run this command again, or restart them yourself, each after: tidemark node drain NAME"
+                .formatted(node.name(), node.archiveFault()))
         .orElse(
             "%s did not come back in time (%s); the nodes after it were left alone"
                 .formatted(before.name(), waitingFor));
@@ -140,12 +139,11 @@ final class RollingRestartCommand implements Callable<Integer> {
       Optional<ClusterRoster> roster = roster();
       String reasonToWait =
           roster
-              .map(
-                  known ->
-                      known
-                          .member(name)
-                          .map(node -> String.join(", ", rule.apply(new RestartRules(known), node)))
-                          .orElse(name + " is not a member"))
+              .map(known ->
+                  known
+                      .member(name)
+                      .map(node -> String.join(", ", rule.apply(new RestartRules(known), node)))
+                      .orElse(name + " is not a member"))
               .orElse("no endpoint returns the cluster status");
       if (reasonToWait.isEmpty()) {
         return roster;

@@ -62,12 +62,11 @@ final class DebugBundleCommand implements Callable<Integer> {
     }
     sources.stream()
         .filter(source -> !source.isReachable())
-        .forEach(
-            source ->
-                spec.commandLine()
-                    .getErr()
-                    .println(
-                        "%s is left out: %s".formatted(source.name(), source.unreachableReason())));
+        .forEach(source ->
+            spec.commandLine()
+                .getErr()
+                .println(
+                    "%s is left out: %s".formatted(source.name(), source.unreachableReason())));
     if (manifest.hasRefusals()) {
       spec.commandLine()
           .getErr()

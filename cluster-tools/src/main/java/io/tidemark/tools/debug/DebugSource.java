@@ -68,12 +68,11 @@ record DebugSource(String name, @Nullable Endpoint endpoint, String unreachableR
         silent.add(source);
       }
     }
-    views.forEach(
-        (via, view) -> {
-          for (Member member : view.members()) {
-            byName.computeIfAbsent(member.name(), name -> discovered(via, name, member));
-          }
-        });
+    views.forEach((via, view) -> {
+      for (Member member : view.members()) {
+        byName.computeIfAbsent(member.name(), name -> discovered(via, name, member));
+      }
+    });
     // If any node responded, its member list already covers the unreachable endpoints.
     return views.isEmpty() ? silent : List.copyOf(byName.values());
   }

@@ -77,9 +77,8 @@ record Checkout(DemoApi api, String webhooks) {
                 Map.of("namespace", "payments")),
             "compensations",
             Stream.of(services)
-                .map(
-                    service ->
-                        Map.of("url", webhooks + "/" + service, "body", Map.of("order", order)))
+                .map(service ->
+                    Map.of("url", webhooks + "/" + service, "body", Map.of("order", order)))
                 .toList()));
   }
 

@@ -144,11 +144,10 @@ final class DemoRun {
         }
       }
       if (elapsedMillis > READY_MILLIS_MAX) {
-        waiting.forEach(
-            node ->
-                screen.say(
-                    "%s was not ready within %d s; see %s"
-                        .formatted(node.name(), READY_MILLIS_MAX / 1_000, node.log())));
+        waiting.forEach(node ->
+            screen.say(
+                "%s was not ready within %d s; see %s"
+                    .formatted(node.name(), READY_MILLIS_MAX / 1_000, node.log())));
         return false;
       }
     }

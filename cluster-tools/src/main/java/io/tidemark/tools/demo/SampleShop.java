@@ -108,14 +108,13 @@ final class SampleShop {
     List<Map<String, String>> rows =
         IntStream.rangeClosed(1, count)
             .filter(number -> number != 57 && number != 113 && number != 114)
-            .mapToObj(
-                number ->
-                    Map.of(
-                        "id", String.format(Locale.ROOT, "INV-%d-%06d", last.getYear(), number),
-                        "ref", Checkout.ref(firstOrder + number),
-                        "date",
-                            last.withDayOfYear(Math.ceilDiv(number * last.getDayOfYear(), count))
-                                .toString()))
+            .mapToObj(number ->
+                Map.of(
+                    "id", String.format(Locale.ROOT, "INV-%d-%06d", last.getYear(), number),
+                    "ref", Checkout.ref(firstOrder + number),
+                    "date",
+                        last.withDayOfYear(Math.ceilDiv(number * last.getDayOfYear(), count))
+                            .toString()))
             .toList();
     root.post("/v1/namespaces/invoices/documents/import", Map.of("documents", rows));
   }

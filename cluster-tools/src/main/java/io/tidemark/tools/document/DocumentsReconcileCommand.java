@@ -150,15 +150,14 @@ final class DocumentsReconcileCommand implements Callable<Integer> {
     }
     document
         .differences()
-        .forEach(
-            each ->
-                details.add(
-                    each.field()
-                        + " is '"
-                        + each.here()
-                        + "' here and '"
-                        + each.inFile()
-                        + "' in the file"));
+        .forEach(each ->
+            details.add(
+                each.field()
+                    + " is '"
+                    + each.here()
+                    + "' here and '"
+                    + each.inFile()
+                    + "' in the file"));
     String id = Cells.oneLine(document.id());
     String text = Cells.oneLine(details.toString());
     return client.output() == ClientOptions.Output.PLAIN

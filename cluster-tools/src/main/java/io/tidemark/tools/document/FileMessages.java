@@ -41,11 +41,10 @@ record FileMessages(CommandSpec spec, String file) {
     if (!columns.isEmpty()) {
       notice("columns: " + String.join(", ", columns));
     }
-    skipped.forEach(
-        each ->
-            notice(
-                "skipped %d: %s (%s)"
-                    .formatted(each.count(), each.detail(), rows(each.rows(), each.count()))));
+    skipped.forEach(each ->
+        notice(
+            "skipped %d: %s (%s)"
+                .formatted(each.count(), each.detail(), rows(each.rows(), each.count()))));
     warnings.forEach(warning -> notice("warning: " + warning));
   }
 
@@ -58,17 +57,16 @@ record FileMessages(CommandSpec spec, String file) {
         List.of("ROW", "ID", "REF", "DATE", "STATE", "TRANSACTION", "REASON", "CORRECTS");
     List<List<String>> rows =
         preview.rows().stream()
-            .map(
-                row ->
-                    Pages.cells(
-                        row.row(),
-                        row.id(),
-                        row.ref(),
-                        row.date(),
-                        row.state(),
-                        row.transaction(),
-                        row.reason(),
-                        row.corrects()))
+            .map(row ->
+                Pages.cells(
+                    row.row(),
+                    row.id(),
+                    row.ref(),
+                    row.date(),
+                    row.state(),
+                    row.transaction(),
+                    row.reason(),
+                    row.corrects()))
             .toList();
     List<Integer> filled =
         IntStream.range(0, header.size())

@@ -205,14 +205,13 @@ public final class SearchCommand implements Callable<Integer> {
     List<List<String>> rows =
         found.events().stream()
             .map(json -> ApiJson.MAPPER.convertValue(json, Event.class))
-            .map(
-                event ->
-                    Pages.cells(
-                        event.time(),
-                        event.action(),
-                        event.object(),
-                        event.principal(),
-                        event.requestId()))
+            .map(event ->
+                Pages.cells(
+                    event.time(),
+                    event.action(),
+                    event.object(),
+                    event.principal(),
+                    event.requestId()))
             .toList();
     return rows.isEmpty() ? "" : "\n" + Columns.aligned(EVENTS, withNames(found, rows));
   }

@@ -89,11 +89,10 @@ final class Certificates {
       Release.Secret secret =
           release
               .secret(suffix)
-              .orElseThrow(
-                  () ->
-                      new IOException(
-                          "Secret %s-%s is missing; 'helm upgrade' creates it"
-                              .formatted(release.name(), suffix)));
+              .orElseThrow(() ->
+                  new IOException(
+                      "Secret %s-%s is missing; 'helm upgrade' creates it"
+                          .formatted(release.name(), suffix)));
       boolean changed = false;
       for (String owner : owners(suffix)) {
         X509Certificate old = certificate(secret, owner);

@@ -47,11 +47,10 @@ record ClusterConfigMap(Release release, ObjectNode object) {
 
   static ClusterConfigMap read(Release release) throws IOException, InterruptedException {
     return find(release)
-        .orElseThrow(
-            () ->
-                new IOException(
-                    "ConfigMap %s-cluster is missing; 'helm upgrade' creates it"
-                        .formatted(release.name())));
+        .orElseThrow(() ->
+            new IOException(
+                "ConfigMap %s-cluster is missing; 'helm upgrade' creates it"
+                    .formatted(release.name())));
   }
 
   String get(String key) {

@@ -27,11 +27,10 @@ record ClusterIdCopy(Release release) {
     Release.Secret secret =
         release
             .secret(SUFFIX)
-            .orElseThrow(
-                () ->
-                    new IOException(
-                        "Secret %s-%s is missing; 'helm upgrade' creates it"
-                            .formatted(release.name(), SUFFIX)));
+            .orElseThrow(() ->
+                new IOException(
+                    "Secret %s-%s is missing; 'helm upgrade' creates it"
+                        .formatted(release.name(), SUFFIX)));
     if (!secret.get(ClusterConfigMap.CLUSTER_ID).equals(clusterId)) {
       secret.put(ClusterConfigMap.CLUSTER_ID, clusterId);
       release.save(secret);

@@ -104,11 +104,10 @@ record Installation(Release release, int voters, String domain, String backup) {
               .formatted(trace, anew));
     }
     return id.filter(known -> !known.isEmpty())
-        .orElseThrow(
-            () ->
-                new UnsafeStepException(
-                    "Secret %1$s shows that a cluster was installed here, but its id is gone with ConfigMap %2$s-cluster, and empty volumes would form a new cluster; restore a backup, or if the volumes have the data, put the cluster's id under the key cluster-id in Secret %2$s-identity. %3$s"
-                        .formatted(trace, release.name(), anew)));
+        .orElseThrow(() ->
+            new UnsafeStepException(
+                "Secret %1$s shows that a cluster was installed here, but its id is gone with ConfigMap %2$s-cluster, and empty volumes would form a new cluster; restore a backup, or if the volumes have the data, put the cluster's id under the key cluster-id in Secret %2$s-identity. %3$s"
+                    .formatted(trace, release.name(), anew)));
   }
 
   /**

@@ -185,11 +185,10 @@ final class Operator {
     Release.Secret secret =
         release
             .secret(role + "-key")
-            .orElseThrow(
-                () ->
-                    new IOException(
-                        "Secret %s-%s-key is missing; 'helm upgrade' creates it"
-                            .formatted(release.name(), role)));
+            .orElseThrow(() ->
+                new IOException(
+                    "Secret %s-%s-key is missing; 'helm upgrade' creates it"
+                        .formatted(release.name(), role)));
     if (secret.get(ClusterConfigMap.CLUSTER_ID).equals(clusterId)
         && !secret.get("api.key").isEmpty()) {
       return;

@@ -45,10 +45,9 @@ public final class CsvOptions {
   public CsvFormat format() {
     return new CsvFormat(
         CsvFormat.separatorOf(separator == null ? "comma" : separator)
-            .orElseThrow(
-                () ->
-                    new ParameterException(
-                        spec.commandLine(), "--separator must be " + CsvFormat.SEPARATORS)),
+            .orElseThrow(() ->
+                new ParameterException(
+                    spec.commandLine(), "--separator must be " + CsvFormat.SEPARATORS)),
         excel);
   }
 }

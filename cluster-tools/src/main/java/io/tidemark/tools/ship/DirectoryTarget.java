@@ -260,10 +260,9 @@ final class DirectoryTarget implements Target {
     try (Stream<Path> files = Files.list(directory)) {
       return new ArrayList<>(
           files
-              .filter(
-                  file ->
-                      file.getFileName().toString().startsWith(BEGIN)
-                          && file.getFileName().toString().endsWith(end))
+              .filter(file ->
+                  file.getFileName().toString().startsWith(BEGIN)
+                      && file.getFileName().toString().endsWith(end))
               .sorted()
               .toList());
     }

@@ -79,19 +79,17 @@ final class PostgresParameters {
     Set<String> known = Libraries.postgresProperties();
     boolean hasPlugin = given.keySet().stream().anyMatch(PLUGINS::contains);
     Map<String, String> properties = new HashMap<>();
-    given.forEach(
-        (name, value) -> {
-          boolean passes = known.contains(name) || (hasPlugin && name.matches("\\w*[A-Z]\\w*"));
-          translate(name, value, passes, "parameter " + name, properties);
-        });
+    given.forEach((name, value) -> {
+      boolean passes = known.contains(name) || (hasPlugin && name.matches("\\w*[A-Z]\\w*"));
+      translate(name, value, passes, "parameter " + name, properties);
+    });
     Map<String, String> defaults = new HashMap<>();
-    VARIABLES.forEach(
-        (variable, name) -> {
-          String value = environment.getOrDefault(variable, "");
-          if (!value.isEmpty() && !given.containsKey(name)) {
-            translate(name, value, known.contains(name), "variable " + variable, defaults);
-          }
-        });
+    VARIABLES.forEach((variable, name) -> {
+      String value = environment.getOrDefault(variable, "");
+      if (!value.isEmpty() && !given.containsKey(name)) {
+        translate(name, value, known.contains(name), "variable " + variable, defaults);
+      }
+    });
     if (properties.containsKey("ssl")) {
       defaults.remove("sslmode"); // ssl=true means verify-full unless there is an sslmode.
     }

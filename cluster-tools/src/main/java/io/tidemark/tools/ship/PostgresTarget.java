@@ -63,17 +63,16 @@ final class PostgresTarget implements Target {
 
   @Override
   public Optional<List<String>> newestOfEachCluster() throws IOException {
-    return session.inTransaction(
-        connection -> {
-          List<String> ids = new ArrayList<>();
-          try (Statement statement = connection.createStatement();
-              ResultSet found = statement.executeQuery(NEWEST)) {
-            while (found.next()) {
-              ids.add(found.getString(1));
-            }
-          }
-          return Optional.of(ids);
-        });
+    return session.inTransaction(connection -> {
+      List<String> ids = new ArrayList<>();
+      try (Statement statement = connection.createStatement();
+          ResultSet found = statement.executeQuery(NEWEST)) {
+        while (found.next()) {
+          ids.add(found.getString(1));
+        }
+      }
+      return Optional.of(ids);
+    });
   }
 
   @Override
@@ -82,20 +81,19 @@ final class PostgresTarget implements Target {
   }
 
   private void move(String before, List<ShippedEvent> events, Cursor to) throws IOException {
-    session.inTransaction(
-        connection -> {
-          if (!shipped(connection, true).equals(new Cursor(before, scope))) {
-            throw new ConcurrentShipperException("another shipper writes to this database");
-          }
-          createMonths(connection, events);
-          insert(connection, events);
-          try (PreparedStatement moved =
-              connection.prepareStatement("update tidemark.shipped set last = ?, scope = ?")) {
-            moved.setString(1, to.last());
-            moved.setString(2, to.scope());
-            return moved.executeUpdate();
-          }
-        });
+    session.inTransaction(connection -> {
+      if (!shipped(connection, true).equals(new Cursor(before, scope))) {
+        throw new ConcurrentShipperException("another shipper writes to this database");
+      }
+      createMonths(connection, events);
+      insert(connection, events);
+      try (PreparedStatement moved =
+          connection.prepareStatement("update tidemark.shipped set last = ?, scope = ?")) {
+        moved.setString(1, to.last());
+        moved.setString(2, to.scope());
+        return moved.executeUpdate();
+      }
+    });
     scope = to.scope();
   }
 

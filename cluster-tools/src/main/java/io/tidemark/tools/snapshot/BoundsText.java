@@ -49,11 +49,9 @@ record BoundsText(RestorePlan plan, RestoreForecast forecast, @Nullable ApiKeyTe
             .formatted(plan.valuesMax(), raisesAllAlike() ? "line" : "line but those below"));
     forecast
         .raised()
-        .forEach(
-            (name, values) ->
-                lines.add(
-                    "RAISED             %s by %d values"
-                        .formatted(forecast.describe(name), values)));
+        .forEach((name, values) ->
+            lines.add(
+                "RAISED             %s by %d values".formatted(forecast.describe(name), values)));
     forecast.held().forEach(name -> lines.add("HELD               " + forecast.describe(name)));
     forecast.usedUp().forEach(key -> lines.add("USED UP            " + forecast.describe(key)));
     forecast.unused().forEach(name -> lines.add("UNUSED             " + name));

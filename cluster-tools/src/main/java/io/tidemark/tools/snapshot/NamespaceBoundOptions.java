@@ -50,10 +50,9 @@ final class NamespaceBoundOptions {
     @Override
     public NamespacePattern convert(String text) {
       return NamespacePattern.parse(text)
-          .orElseThrow(
-              () ->
-                  new TypeConversionException(
-                      "'%s' is not a pattern like invoices, invoices-* or acme/*".formatted(text)));
+          .orElseThrow(() ->
+              new TypeConversionException(
+                  "'%s' is not a pattern like invoices, invoices-* or acme/*".formatted(text)));
     }
   }
 

@@ -142,13 +142,12 @@ final class BenchCommandTest {
   void aStallCountsInTheLatencyOfEveryDelayedRequest() throws IOException {
     long stallMillis = 500;
     try (Server server =
-        Server.responding(
-            n -> {
-              if (n == 0) {
-                LockSupport.parkNanos(Duration.ofMillis(stallMillis).toNanos());
-              }
-              return n + "\n";
-            })) {
+        Server.responding(n -> {
+          if (n == 0) {
+            LockSupport.parkNanos(Duration.ofMillis(stallMillis).toNanos());
+          }
+          return n + "\n";
+        })) {
       CommandRun run = bench(server, "--rate", "100", "--connections", "1");
       JsonNode result = json(run);
       assertEquals(100, result.path("calls").asLong(), run.out());

@@ -104,11 +104,10 @@ final class SampleShopTest {
                   root.get("/v1/compensations?transaction=order-9020").findValuesAsString("state"),
               List.of("done", "done")::equals);
       patiently()
-          .until(
-              () ->
-                  root.get("/v1/compensations?transaction=order-9029")
-                      .findValuesAsString("last_status")
-                      .contains("503"));
+          .until(() ->
+              root.get("/v1/compensations?transaction=order-9029")
+                  .findValuesAsString("last_status")
+                  .contains("503"));
 
       Checkout again = new SampleShop(root, webhooks.url()).open(today);
       assertEquals(gaps, root.get("/v1/namespaces/invoices/gaps"));

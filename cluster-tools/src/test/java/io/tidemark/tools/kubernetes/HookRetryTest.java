@@ -345,10 +345,9 @@ final class HookRetryTest {
         ApiKeyText.of(new AccessKeyId("o".repeat(16)), new byte[ApiKeyText.SECRET_BYTES]);
     try (MemoryStore store = new MemoryStore()) {
       store.writeOnly(tables -> ReplicatedState.begin(tables, LOST_CLUSTER));
-      store.writeOnly(
-          tables ->
-              ReplicatedState.changeMembers(
-                  tables, new LogPosition(1, 0), Membership.ofVoters(Set.of(NODE))));
+      store.writeOnly(tables ->
+          ReplicatedState.changeMembers(
+              tables, new LogPosition(1, 0), Membership.ofVoters(Set.of(NODE))));
       apply(
           store,
           1,
@@ -364,8 +363,7 @@ final class HookRetryTest {
     Envelope envelope =
         new Envelope(
             NODE, number, System.currentTimeMillis(), index, TenantId.DEFAULT, "", "", 1, command);
-    store.writeOnly(
-        tables ->
-            ReplicatedState.apply(tables, new LogPosition(1, index), new Entry(List.of(envelope))));
+    store.writeOnly(tables ->
+        ReplicatedState.apply(tables, new LogPosition(1, index), new Entry(List.of(envelope))));
   }
 }

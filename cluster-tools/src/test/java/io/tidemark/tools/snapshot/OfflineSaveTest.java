@@ -276,11 +276,10 @@ final class OfflineSaveTest {
   }
 
   private static List<String> refs(MemoryStore state) {
-    return state.read(
-        view -> {
-          List<String> refs = new ArrayList<>();
-          view.table(RefRecord.TABLE).scanAll((_, record) -> refs.add(record.ref()));
-          return refs.stream().sorted().toList();
-        });
+    return state.read(view -> {
+      List<String> refs = new ArrayList<>();
+      view.table(RefRecord.TABLE).scanAll((_, record) -> refs.add(record.ref()));
+      return refs.stream().sorted().toList();
+    });
   }
 }

@@ -102,10 +102,9 @@ final class SnapshotRestoreCommandTest {
     try (MemoryStore store = new MemoryStore()) {
       store.writeOnly(
           tables -> ReplicatedState.begin(tables, "4d0c1f5e-8d7b-4e2a-9c3f-0123456789ab"));
-      store.writeOnly(
-          tables ->
-              ReplicatedState.changeMembers(
-                  tables, new LogPosition(1, 0), Membership.ofVoters(Set.of(NODE))));
+      store.writeOnly(tables ->
+          ReplicatedState.changeMembers(
+              tables, new LogPosition(1, 0), Membership.ofVoters(Set.of(NODE))));
       apply(
           store,
           1,
@@ -144,9 +143,8 @@ final class SnapshotRestoreCommandTest {
     IncarnationNumber number = index == 1 ? IncarnationNumber.NONE : new IncarnationNumber(1);
     Envelope envelope =
         new Envelope(NODE, number, System.currentTimeMillis(), index, tenant, "", "", 1, command);
-    store.writeOnly(
-        tables ->
-            ReplicatedState.apply(tables, new LogPosition(1, index), new Entry(List.of(envelope))));
+    store.writeOnly(tables ->
+        ReplicatedState.apply(tables, new LogPosition(1, index), new Entry(List.of(envelope))));
   }
 
   private CommandRun restore(Path backup, String... more) {
@@ -175,9 +173,8 @@ final class SnapshotRestoreCommandTest {
     Path file = backup(false);
     try (MemoryStore store = new MemoryStore()) {
       SnapshotFile.load(file, store);
-      store.writeOnly(
-          tables ->
-              EncryptionRules.adopt(tables, DataKey.generate(MasterKey.generate()).wrapped()));
+      store.writeOnly(tables ->
+          EncryptionRules.adopt(tables, DataKey.generate(MasterKey.generate()).wrapped()));
       store.read(view -> SnapshotFile.write(view, file));
     }
     return file;
@@ -454,11 +451,10 @@ final class SnapshotRestoreCommandTest {
     assertEquals(first.path("sha256"), second.path("sha256"));
 
     // A node that lacks a hold must not be able to join the others.
-    words.replaceAll(
-        word ->
-            word.equals("inv*")
-                ? "orders"
-                : word.replace(home.resolve("n2").toString(), home.resolve("other").toString()));
+    words.replaceAll(word ->
+        word.equals("inv*")
+            ? "orders"
+            : word.replace(home.resolve("n2").toString(), home.resolve("other").toString()));
     JsonNode other = json(CommandRun.run(words.subList(1, words.size()).toArray(String[]::new)));
     assertNotEquals(first.path("cluster_id"), other.path("cluster_id"));
   }
@@ -500,11 +496,10 @@ final class SnapshotRestoreCommandTest {
         index + 1,
         tenant,
         new NamespaceCommand.DeleteNamespace(invoices, Precondition.none()));
-    store.writeOnly(
-        tables -> {
-          tables.table(TenantRecord.TABLE).delete(tenant);
-          tables.table(DeletedTenant.TABLE).put(tenant, new DeletedTenant(record, 0, purged, 0));
-        });
+    store.writeOnly(tables -> {
+      tables.table(TenantRecord.TABLE).delete(tenant);
+      tables.table(DeletedTenant.TABLE).put(tenant, new DeletedTenant(record, 0, purged, 0));
+    });
   }
 
   @Test
@@ -595,11 +590,10 @@ final class SnapshotRestoreCommandTest {
   void anExactFileOfAnEncryptedClusterNeedsOnlyTheKey() throws IOException {
     MasterKey master = MasterKey.generate();
     Path file =
-        archived(
-            tables -> {
-              EncryptionRules.adopt(tables, DataKey.generate(master).wrapped());
-              ArchiveRules.markRestored(tables, 9, true);
-            });
+        archived(tables -> {
+          EncryptionRules.adopt(tables, DataKey.generate(master).wrapped());
+          ArchiveRules.markRestored(tables, 9, true);
+        });
     assertEquals(77, restoreWithoutBounds(file, "n1", "").exit());
 
     Path keys = Files.writeString(home.resolve("keys"), master.reveal());
@@ -622,10 +616,8 @@ final class SnapshotRestoreCommandTest {
             "60",
             "--root-key-hash",
             "x:y")
-        .forEach(
-            (option, value) ->
-                refused(
-                    restoreWithoutBounds(file, "n1", option + " " + value), "leave out " + option));
+        .forEach((option, value) ->
+            refused(restoreWithoutBounds(file, "n1", option + " " + value), "leave out " + option));
     assertFalse(Files.exists(home.resolve("n1")));
   }
 

@@ -64,15 +64,14 @@ final class StalledStreams extends ChannelInboundHandlerAdapter {
     try {
       codec
           .connection()
-          .forEachActiveStream(
-              stream -> {
-                if (!stream.isResetSent()
-                    && flow.hasFlowControlled(stream)
-                    && flow.windowSize(stream) <= 0) {
-                  blocked.put(stream.id(), pollsByStream.getOrDefault(stream.id(), 0) + 1);
-                }
-                return true;
-              });
+          .forEachActiveStream(stream -> {
+            if (!stream.isResetSent()
+                && flow.hasFlowControlled(stream)
+                && flow.windowSize(stream) <= 0) {
+              blocked.put(stream.id(), pollsByStream.getOrDefault(stream.id(), 0) + 1);
+            }
+            return true;
+          });
     } catch (Http2Exception e) {
       throw new IllegalStateException("could not list the streams of " + codecContext.channel(), e);
     }
@@ -81,14 +80,13 @@ final class StalledStreams extends ChannelInboundHandlerAdapter {
 
   private void resetStalled(BooleanSupplier mayReset) {
     Map.copyOf(pollsByStream)
-        .forEach(
-            (id, polls) -> {
-              if (polls >= STALLED_POLLS && mayReset.getAsBoolean()) {
-                var _ =
-                    codec.resetStream(
-                        codecContext, id, Http2Error.CANCEL.code(), codecContext.newPromise());
-                codecContext.flush();
-              }
-            });
+        .forEach((id, polls) -> {
+          if (polls >= STALLED_POLLS && mayReset.getAsBoolean()) {
+            var _ =
+                codec.resetStream(
+                    codecContext, id, Http2Error.CANCEL.code(), codecContext.newPromise());
+            codecContext.flush();
+          }
+        });
   }
 }

@@ -80,9 +80,8 @@ final class Assets {
             DIRECTORIES.stream()
                 .filter(directory -> path.startsWith(directory.getKey()))
                 .findFirst()
-                .map(
-                    directory ->
-                        directory.getValue().get() + path.substring(directory.getKey().length()))
+                .map(directory ->
+                    directory.getValue().get() + path.substring(directory.getKey().length()))
                 .flatMap(resource -> Optional.ofNullable(read(resource)))
                 .map(content -> new Asset(content, type, FILE_POLICY))
                 .orElse(null));

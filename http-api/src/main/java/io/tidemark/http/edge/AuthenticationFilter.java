@@ -83,11 +83,8 @@ final class AuthenticationFilter {
   Claim claim(Exchange exchange) {
     Permission permission =
         RouteAttributes.getRouteMatch(exchange.request())
-            .flatMap(
-                route ->
-                    route
-                        .getAnnotationMetadata()
-                        .enumValue(RequiresPermission.class, Permission.class))
+            .flatMap(route ->
+                route.getAnnotationMetadata().enumValue(RequiresPermission.class, Permission.class))
             .orElse(null);
     boolean operates =
         permission != null

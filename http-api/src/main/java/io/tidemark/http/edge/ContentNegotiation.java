@@ -57,12 +57,11 @@ public final class ContentNegotiation {
   public static String negotiate(List<String> lines, List<String> offers) {
     String header = lines.isEmpty() ? null : String.join(",", lines);
     return choose(header, offers)
-        .orElseThrow(
-            () ->
-                ProblemException.refused(
-                    Problem.Code.NOT_ACCEPTABLE,
-                    "Accept: %s excludes every media type available here: %s"
-                        .formatted(header, String.join(", ", offers))));
+        .orElseThrow(() ->
+            ProblemException.refused(
+                Problem.Code.NOT_ACCEPTABLE,
+                "Accept: %s excludes every media type available here: %s"
+                    .formatted(header, String.join(", ", offers))));
   }
 
   /** The most specific range that matches decides. */

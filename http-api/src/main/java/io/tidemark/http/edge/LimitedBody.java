@@ -54,12 +54,11 @@ final class LimitedBody implements Subscriber<byte[]> {
   @Override
   public void onSubscribe(Subscription subscription) {
     var _ =
-        whole.whenComplete(
-            (_, failure) -> {
-              if (failure != null) {
-                subscription.cancel();
-              }
-            });
+        whole.whenComplete((_, failure) -> {
+          if (failure != null) {
+            subscription.cancel();
+          }
+        });
     subscription.request(Long.MAX_VALUE);
   }
 

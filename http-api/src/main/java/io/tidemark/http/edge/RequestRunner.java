@@ -177,18 +177,17 @@ final class RequestRunner {
   Exchange of(HttpRequest<?> request) {
     return request
         .getAttribute(ATTRIBUTE, Exchange.class)
-        .orElseGet(
-            () -> {
-              String id = requestIds.of(request.getHeaders().get(ResponseFactory.REQUEST_ID));
-              Exchange created =
-                  new Exchange(
-                      request,
-                      RequestContexts.ANYONE.named(id),
-                      TraceContext.wellFormed(request.getHeaders().get(TraceContext.HEADER)),
-                      ticker.nanos());
-              request.setAttribute(ATTRIBUTE, created);
-              return created;
-            });
+        .orElseGet(() -> {
+          String id = requestIds.of(request.getHeaders().get(ResponseFactory.REQUEST_ID));
+          Exchange created =
+              new Exchange(
+                  request,
+                  RequestContexts.ANYONE.named(id),
+                  TraceContext.wellFormed(request.getHeaders().get(TraceContext.HEADER)),
+                  ticker.nanos());
+          request.setAttribute(ATTRIBUTE, created);
+          return created;
+        });
   }
 
   static void requireReadable(Exchange exchange, byte[] body) {

@@ -322,10 +322,9 @@ public final class ForwardHandler extends ChannelDuplexHandler {
       ChannelFuture written = context.writeAndFlush(new DefaultLastHttpContent(part));
       if (closes || closeWanted != null) {
         var _ =
-            written.addListener(
-                _ -> {
-                  var _ = context.close();
-                });
+            written.addListener(_ -> {
+              var _ = context.close();
+            });
       }
     }
 

@@ -140,16 +140,15 @@ public final class ForwardedRequest {
     }
     Future<VoterConnections.Connection> acquired = forwarder.connections().acquire(client, target);
     var _ =
-        acquired.addListener(
-            _ -> {
-              if (!acquired.isSuccess()) {
-                retryOrFail(target, String.valueOf(acquired.cause().getMessage()));
-              } else if (ended) {
-                acquired.getNow().release();
-              } else {
-                send(new Attempt(target, acquired.getNow()));
-              }
-            });
+        acquired.addListener(_ -> {
+          if (!acquired.isSuccess()) {
+            retryOrFail(target, String.valueOf(acquired.cause().getMessage()));
+          } else if (ended) {
+            acquired.getNow().release();
+          } else {
+            send(new Attempt(target, acquired.getNow()));
+          }
+        });
   }
 
   private void send(Attempt next) {

@@ -79,22 +79,20 @@ final class VoterConnections {
                 })
             .connect(target.address());
     var _ =
-        connecting.addListener(
-            _ -> {
-              SslHandler tls = connecting.channel().pipeline().get(SslHandler.class);
-              Connection connection = connecting.channel().pipeline().get(Connection.class);
-              Future<?> ready =
-                  connecting.isSuccess() && tls != null ? tls.handshakeFuture() : connecting;
-              var _ =
-                  ready.addListener(
-                      done -> {
-                        if (done.isSuccess()) {
-                          acquired.trySuccess(connection);
-                        } else {
-                          acquired.tryFailure(done.cause());
-                        }
-                      });
-            });
+        connecting.addListener(_ -> {
+          SslHandler tls = connecting.channel().pipeline().get(SslHandler.class);
+          Connection connection = connecting.channel().pipeline().get(Connection.class);
+          Future<?> ready =
+              connecting.isSuccess() && tls != null ? tls.handshakeFuture() : connecting;
+          var _ =
+              ready.addListener(done -> {
+                if (done.isSuccess()) {
+                  acquired.trySuccess(connection);
+                } else {
+                  acquired.tryFailure(done.cause());
+                }
+              });
+        });
     return acquired;
   }
 
@@ -136,12 +134,11 @@ final class VoterConnections {
       var _ =
           channel
               .writeAndFlush(request)
-              .addListener(
-                  written -> {
-                    if (!written.isSuccess()) {
-                      fail(String.valueOf(written.cause()));
-                    }
-                  });
+              .addListener(written -> {
+                if (!written.isSuccess()) {
+                  fail(String.valueOf(written.cause()));
+                }
+              });
     }
 
     void setReading(boolean reading) {

@@ -459,10 +459,9 @@ final class GenerateHandler extends ChannelDuplexHandler {
       var _ =
           context
               .writeAndFlush(Unpooled.EMPTY_BUFFER)
-              .addListener(
-                  _ -> {
-                    var _ = context.close(promise);
-                  });
+              .addListener(_ -> {
+                var _ = context.close(promise);
+              });
     }
   }
 }

@@ -280,14 +280,13 @@ public final class JsonFields implements FieldErrors {
       case Members members -> {
         Map<String, JsonValue> values = new LinkedHashMap<>();
         addAll(name + ".", members, values);
-        values.forEach(
-            (key, value) -> {
-              if (value instanceof Text(String text)) {
-                texts.put(key, text);
-              } else {
-                addError(name + "." + quoted(key), "must be a string, not " + described(value));
-              }
-            });
+        values.forEach((key, value) -> {
+          if (value instanceof Text(String text)) {
+            texts.put(key, text);
+          } else {
+            addError(name + "." + quoted(key), "must be a string, not " + described(value));
+          }
+        });
       }
       case JsonValue other ->
           addError(name, "must be an object of strings, not " + described(other));
@@ -302,16 +301,14 @@ public final class JsonFields implements FieldErrors {
   SortedMap<String, List<String>> alternatives(String name) {
     SortedMap<String, List<String>> lists = new TreeMap<>();
     object(name)
-        .ifPresent(
-            object -> {
-              object.unconsumed.forEach(
-                  (key, value) -> {
-                    List<JsonValue> items =
-                        value instanceof Items(List<JsonValue> all) ? all : List.of(value);
-                    lists.put(key, items.stream().map(item -> object.scalar(key, item)).toList());
-                  });
-              object.unconsumed.clear();
-            });
+        .ifPresent(object -> {
+          object.unconsumed.forEach((key, value) -> {
+            List<JsonValue> items =
+                value instanceof Items(List<JsonValue> all) ? all : List.of(value);
+            lists.put(key, items.stream().map(item -> object.scalar(key, item)).toList());
+          });
+          object.unconsumed.clear();
+        });
     return lists;
   }
 

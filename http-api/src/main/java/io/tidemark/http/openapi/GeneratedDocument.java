@@ -68,13 +68,9 @@ final class GeneratedDocument {
   private static void restoreRestVariables(ObjectNode paths) {
     ObjectNode generated = paths.deepCopy();
     paths.removeAll();
-    generated.forEachEntry(
-        (path, item) ->
-            item.forEachEntry(
-                (method, operation) ->
-                    paths
-                        .withObjectProperty(withRestVariable(path, operation))
-                        .set(method, operation)));
+    generated.forEachEntry((path, item) ->
+        item.forEachEntry((method, operation) ->
+            paths.withObjectProperty(withRestVariable(path, operation)).set(method, operation)));
   }
 
   /** Returns the path with its missing segment, if any, and moves that parameter last. */

@@ -203,13 +203,12 @@ final class OpenApiDocument {
       types.add(Problem.Code.NOT_ACCEPTABLE);
     }
     codesByStatus(types.stream())
-        .forEach(
-            (status, codes) -> {
-              ObjectNode response = responses.putObject(status.toString()).put(DESCRIPTION, codes);
-              if (json) {
-                addProblem(response);
-              }
-            });
+        .forEach((status, codes) -> {
+          ObjectNode response = responses.putObject(status.toString()).put(DESCRIPTION, codes);
+          if (json) {
+            addProblem(response);
+          }
+        });
     ObjectNode other = responses.putObject("default");
     if (json) {
       other.put("$ref", "#/components/responses/Refusal");

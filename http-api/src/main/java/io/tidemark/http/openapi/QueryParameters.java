@@ -286,14 +286,13 @@ public final class QueryParameters implements QueryCheck {
       List<Known> known =
           Stream.concat(accepted.stream(), call.bodyFields().stream())
               .distinct()
-              .map(
-                  name ->
-                      new Known(
-                          name,
-                          Spelling.of(name),
-                          call.bodyFields().contains(name),
-                          call.queryParameters().getOrDefault(name, ""),
-                          advice(name, accepted)))
+              .map(name ->
+                  new Known(
+                      name,
+                      Spelling.of(name),
+                      call.bodyFields().contains(name),
+                      call.queryParameters().getOrDefault(name, ""),
+                      advice(name, accepted)))
               .toList();
       return new Rules(
           Set.copyOf(accepted), refusedBy(call, related), known, dryRunRefusal(call, accepted));

@@ -24,13 +24,12 @@ final class RuleSchemas {
     JsonNode rule = requireNonNull(schemas.get("NamespaceRule")).required("properties");
     JsonNode layout = requireNonNull(schemas.get("SnowflakeLayout")).required("properties");
     rule.forEach(field -> removeNull((ObjectNode) field));
-    layout.forEachEntry(
-        (name, field) -> {
-          // Responses can have a null preset. In a patch it is harmless: the other fields remain.
-          if (!name.equals("preset")) {
-            removeNull((ObjectNode) field);
-          }
-        });
+    layout.forEachEntry((name, field) -> {
+      // Responses can have a null preset. In a patch it is harmless: the other fields remain.
+      if (!name.equals("preset")) {
+        removeNull((ObjectNode) field);
+      }
+    });
 
     // PHP clients drop the milliseconds of a date-time, and Ruby clients send another format.
     ((ObjectNode) layout.required("epoch"))

@@ -111,12 +111,11 @@ public final class HttpProblems {
             faults.isEmpty()
                 ? null
                 : faults.stream()
-                    .map(
-                        fault ->
-                            new ProblemDetails.FieldError(
-                                fault.field(),
-                                fault.detail(),
-                                fault.code() == null ? null : ApiNames.of(fault.code())))
+                    .map(fault ->
+                        new ProblemDetails.FieldError(
+                            fault.field(),
+                            fault.detail(),
+                            fault.code() == null ? null : ApiNames.of(fault.code())))
                     .toList()));
   }
 }

@@ -273,13 +273,12 @@ final class EventsResource {
   private static String stream(Page page) {
     StringBuilder text = new StringBuilder(RETRY_FIELD);
     page.missing()
-        .ifPresent(
-            missing ->
-                text.append("event: ")
-                    .append(missing.sort())
-                    .append("\ndata: ")
-                    .append(notice(missing))
-                    .append("\n\n"));
+        .ifPresent(missing ->
+            text.append("event: ")
+                .append(missing.sort())
+                .append("\ndata: ")
+                .append(notice(missing))
+                .append("\n\n"));
     for (EventService.Event event : page.events()) {
       text.append("id: ").append(event.id());
       text.append("\ndata: ").append(event.line()).append("\n\n");

@@ -100,15 +100,14 @@ public final class ServedCertificate implements CertificateProvider {
   }
 
   private Flux<Long> requested() {
-    return Flux.create(
-        sink -> {
-          Runnable listener = () -> sink.next(requests.count());
-          requests.addListener(listener);
-          sink.onDispose(() -> requests.removeListener(listener));
-          if (requests.count() > 0) {
-            listener.run(); // The request may have come after the first read.
-          }
-        });
+    return Flux.create(sink -> {
+      Runnable listener = () -> sink.next(requests.count());
+      requests.addListener(listener);
+      sink.onDispose(() -> requests.removeListener(listener));
+      if (requests.count() > 0) {
+        listener.run(); // The request may have come after the first read.
+      }
+    });
   }
 
   /**

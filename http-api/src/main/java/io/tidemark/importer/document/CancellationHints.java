@@ -86,11 +86,9 @@ final class CancellationHints {
   }
 
   void warn() {
-    firstHints.forEach(
-        (verb, hint) -> {
-          int count = counts.getOrDefault(verb, 0);
-          findings.passOn(
-              Cells.oneLine(hint) + (count > 1 ? " (%d such cells)".formatted(count) : ""));
-        });
+    firstHints.forEach((verb, hint) -> {
+      int count = counts.getOrDefault(verb, 0);
+      findings.passOn(Cells.oneLine(hint) + (count > 1 ? " (%d such cells)".formatted(count) : ""));
+    });
   }
 }

@@ -139,13 +139,12 @@ final class CancellationMarks {
     }
     return days.values().stream()
         .filter(day -> day.isAfter(LAST_EPOCH) && plausible.includes(day))
-        .anyMatch(
-            day ->
-                day.getDayOfYear() == 1
-                    ? issued
-                        .filter(date -> !day.isBefore(date) && day.isBefore(date.plusYears(1)))
-                        .isPresent()
-                    : issued.filter(date -> day.isBefore(date.minusDays(1))).isEmpty());
+        .anyMatch(day ->
+            day.getDayOfYear() == 1
+                ? issued
+                    .filter(date -> !day.isBefore(date) && day.isBefore(date.plusYears(1)))
+                    .isPresent()
+                : issued.filter(date -> day.isBefore(date.minusDays(1))).isEmpty());
   }
 
   /** Notes a row whose state depends on its doubtful cell. */
@@ -161,12 +160,11 @@ final class CancellationMarks {
 
   /** Asks about the most frequent values by name, because a placeholder is among those. */
   void ask(FileFindings findings) {
-    ambiguous.forEach(
-        (value, question) -> {
-          if (!Collections.disjoint(shortValues, OPPOSITES.getOrDefault(value, Set.of()))) {
-            doubts.put(value, question);
-          }
-        });
+    ambiguous.forEach((value, question) -> {
+      if (!Collections.disjoint(shortValues, OPPOSITES.getOrDefault(value, Set.of()))) {
+        doubts.put(value, question);
+      }
+    });
     boolean areExceptions =
         doubts.values().stream().mapToInt(StateQuestion::count).sum() <= unmarked;
     List<Map.Entry<String, StateQuestion>> byFrequency = new ArrayList<>(doubts.entrySet());

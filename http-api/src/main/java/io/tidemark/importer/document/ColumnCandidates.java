@@ -90,12 +90,11 @@ final class ColumnCandidates {
     long most = counts.values().stream().max(Long::compare).orElse(0L);
     counts
         .entrySet()
-        .removeIf(
-            each ->
-                each.getValue() == 0
-                    || (each.getValue() * 2 <= most
-                        && !has(each.getKey(), Headings.DOCUMENT_NUMBER)
-                        && !has(each.getKey(), Headings.NUMBER)));
+        .removeIf(each ->
+            each.getValue() == 0
+                || (each.getValue() * 2 <= most
+                    && !has(each.getKey(), Headings.DOCUMENT_NUMBER)
+                    && !has(each.getKey(), Headings.NUMBER)));
     // If the invoice numbers don't fit, the template is wrong, and other plain numbers won't do.
     if (header.headed(Headings.DOCUMENT_NUMBER).stream()
         .anyMatch(i -> !counts.containsKey(i) && sample.count(i, IdFormat::hasDigit) > 0)) {

@@ -199,10 +199,9 @@ final class ColumnChoice {
         "has %s; choose the document's %s with --column %s=HEADING"
             .formatted(
                 positions.stream()
-                    .map(
-                        i ->
-                            "'%.40s' in the column '%s'"
-                                .formatted(row.text(i), header.headings().get(i)))
+                    .map(i ->
+                        "'%.40s' in the column '%s'"
+                            .formatted(row.text(i), header.headings().get(i)))
                     .collect(Collectors.joining(" and ")),
                 column,
                 column);
@@ -227,13 +226,12 @@ final class ColumnChoice {
     }
     try (Stream<TableRow> rows = sample.wholeTable()) {
       return rows.filter(matters)
-          .filter(
-              row -> {
-                String first = row.text(positions.getFirst());
-                return positions.stream()
-                    .map(row::text)
-                    .anyMatch(other -> !other.equals(first) && differ.test(first, other));
-              })
+          .filter(row -> {
+            String first = row.text(positions.getFirst());
+            return positions.stream()
+                .map(row::text)
+                .anyMatch(other -> !other.equals(first) && differ.test(first, other));
+          })
           .findFirst();
     }
   }
@@ -254,10 +252,9 @@ final class ColumnChoice {
     Map<DayMonthOrder, String> otherDays = DateText.meanings(other);
     return !otherDays.isEmpty()
         && days.entrySet().stream()
-            .noneMatch(
-                day ->
-                    withoutTime(day.getValue())
-                        .equals(withoutTime(otherDays.getOrDefault(day.getKey(), ""))));
+            .noneMatch(day ->
+                withoutTime(day.getValue())
+                    .equals(withoutTime(otherDays.getOrDefault(day.getKey(), ""))));
   }
 
   private static String withoutTime(String date) {
@@ -289,13 +286,12 @@ final class ColumnChoice {
       List<TitleNumbers.Cell> above =
           header.titles().stream()
               .filter(row -> isId.test(row.text(idColumn)))
-              .map(
-                  row ->
-                      new TitleNumbers.Cell(
-                          row,
-                          idColumn,
-                          row.filled().size() == 2 && headings.size() > 2,
-                          headings.stream().filter(Headings::isUsual).count() > 1))
+              .map(row ->
+                  new TitleNumbers.Cell(
+                      row,
+                      idColumn,
+                      row.filled().size() == 2 && headings.size() > 2,
+                      headings.stream().filter(Headings::isUsual).count() > 1))
               .toList();
       return !header.isMissing()
           && !candidates.isHeadedAsNumber(idColumn)
@@ -318,14 +314,13 @@ final class ColumnChoice {
     return Stream.concat(
             header.headed(Headings.CANCELLATION).stream(),
             header.headed(Headings.SHORT_CANCELLATION).stream()
-                .filter(
-                    i ->
-                        sample.count(
-                                i,
-                                cell ->
-                                    !cell.equalsIgnoreCase("x")
-                                        && !cell.equals(header.headings().get(i)))
-                            == 0))
+                .filter(i ->
+                    sample.count(
+                            i,
+                            cell ->
+                                !cell.equalsIgnoreCase("x")
+                                    && !cell.equals(header.headings().get(i)))
+                        == 0))
         .toList();
   }
 }

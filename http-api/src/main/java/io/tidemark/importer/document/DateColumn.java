@@ -216,12 +216,11 @@ final class DateColumn {
 
   private List<String> readings(Map<DayMonthOrder, String> meanings) {
     List<String> readings = new ArrayList<>();
-    meanings.forEach(
-        (order, date) -> {
-          if (possible.contains(order) && !readings.contains(date)) {
-            readings.add(date);
-          }
-        });
+    meanings.forEach((order, date) -> {
+      if (possible.contains(order) && !readings.contains(date)) {
+        readings.add(date);
+      }
+    });
     return readings;
   }
 

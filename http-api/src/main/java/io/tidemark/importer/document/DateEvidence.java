@@ -44,15 +44,14 @@ final class DateEvidence {
       valid.retainAll(orders);
     }
     DateText.days(text)
-        .forEach(
-            (order, day) -> {
-              epochDays
-                  .computeIfAbsent(order, _ -> new LongSummaryStatistics())
-                  .accept(day.toEpochDay());
-              if (!plausible.includes(day)) {
-                implausible.add(order);
-              }
-            });
+        .forEach((order, day) -> {
+          epochDays
+              .computeIfAbsent(order, _ -> new LongSummaryStatistics())
+              .accept(day.toEpochDay());
+          if (!plausible.includes(day)) {
+            implausible.add(order);
+          }
+        });
   }
 
   /** Notes the dates in a row's other columns, such as a due date. */

@@ -92,12 +92,11 @@ final class DateText {
   static Map<DayMonthOrder, LocalDate> days(String cell) {
     Map<DayMonthOrder, LocalDate> days = new EnumMap<>(DayMonthOrder.class);
     meanings(cell)
-        .forEach(
-            (order, meaning) -> {
-              if (!lacksYear(meaning)) {
-                days.put(order, dayOf(meaning));
-              }
-            });
+        .forEach((order, meaning) -> {
+          if (!lacksYear(meaning)) {
+            days.put(order, dayOf(meaning));
+          }
+        });
     return days;
   }
 

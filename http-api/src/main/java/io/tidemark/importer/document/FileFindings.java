@@ -191,14 +191,13 @@ public final class FileFindings {
 
   public List<SkippedRows> skipped() {
     List<SkippedRows> counts = new ArrayList<>();
-    skipped.forEach(
-        (reason, same) ->
-            counts.add(
-                new SkippedRows(
-                    ApiNames.of(reason),
-                    reason.detail(),
-                    same.count,
-                    same.rows.stream().sorted().toList())));
+    skipped.forEach((reason, same) ->
+        counts.add(
+            new SkippedRows(
+                ApiNames.of(reason),
+                reason.detail(),
+                same.count,
+                same.rows.stream().sorted().toList())));
     return counts;
   }
 

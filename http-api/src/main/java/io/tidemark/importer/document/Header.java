@@ -40,10 +40,9 @@ record Header(Table table, int number, List<String> headings, List<TableRow> tit
       throws IOException {
     Set<String> named =
         Stream.of(Column.ID, Column.REF)
-            .map(
-                column ->
-                    Cells.folded(
-                        Objects.requireNonNullElse(options.heading(column), column.toString())))
+            .map(column ->
+                Cells.folded(
+                    Objects.requireNonNullElse(options.heading(column), column.toString())))
             .collect(Collectors.toSet());
     List<TableRow> rows = table.firstRows();
     Header best = null;
@@ -77,11 +76,10 @@ record Header(Table table, int number, List<String> headings, List<TableRow> tit
         List<String> cells = first.filled();
         boolean hasId =
             cells.stream()
-                .anyMatch(
-                    cell ->
-                        ids.fitsExactly(cell)
-                            && IdFormat.hasDigit(cell)
-                            && (cells.size() == 1 || !CopiedText.isDigits(cell)));
+                .anyMatch(cell ->
+                    ids.fitsExactly(cell)
+                        && IdFormat.hasDigit(cell)
+                        && (cells.size() == 1 || !CopiedText.isDigits(cell)));
         List<String> headings =
             IntStream.rangeClosed(1, width).mapToObj(i -> "column " + i).toList();
         header = hasId ? new Header(table, 0, headings, List.of(), 0) : null;

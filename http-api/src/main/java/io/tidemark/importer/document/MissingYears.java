@@ -78,12 +78,9 @@ final class MissingYears {
   SuggestedOption remedy() {
     return titleYear
         .map(year -> SuggestedOption.of("year", year, "assumes the year in the file's title"))
-        .orElseGet(
-            () ->
-                SuggestedOption.of(
-                    "column",
-                    "date=",
-                    "leaves the dates unknown; to keep them, pass --year instead"));
+        .orElseGet(() ->
+            SuggestedOption.of(
+                "column", "date=", "leaves the dates unknown; to keep them, pass --year instead"));
   }
 
   private static int firstYearFrom(LocalDate first, MonthDay day) {

@@ -51,10 +51,9 @@ final class PaidOrCancelled {
     if (!hasAnnulled && (hasPaid || !hasUnpaid)) {
       return false;
     }
-    spellings.forEach(
-        (word, question) ->
-            question.askOrWarn(
-                findings, "state '%s' may mean paid in this file".formatted(word), word));
+    spellings.forEach((word, question) ->
+        question.askOrWarn(
+            findings, "state '%s' may mean paid in this file".formatted(word), word));
     return !spellings.isEmpty();
   }
 }

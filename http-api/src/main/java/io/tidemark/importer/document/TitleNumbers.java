@@ -68,10 +68,9 @@ record TitleNumbers(RowSample table, int idColumn, IdFormat ids) {
     List<String> texts = cell.row().filled();
     return cell.label().chars().noneMatch(Character::isLetter)
         || IntStream.range(0, texts.size())
-            .anyMatch(
-                i ->
-                    OtherRows.STAMP.matcher(texts.get(i)).lookingAt()
-                        && (i == 0 || !texts.get(i - 1).endsWith(":")));
+            .anyMatch(i ->
+                OtherRows.STAMP.matcher(texts.get(i)).lookingAt()
+                    && (i == 0 || !texts.get(i - 1).endsWith(":")));
   }
 
   /** Recognizes the end of a range, which the table has too, and the month of a year. */
@@ -101,12 +100,10 @@ record TitleNumbers(RowSample table, int idColumn, IdFormat ids) {
   /** Recognizes counts by status or type, which add up to the table's rows. */
   private boolean areCounts(List<Cell> cells) {
     if (!cells.stream()
-        .allMatch(
-            cell ->
-                (cell.mayBeCount() || cell.mayBeFilter())
-                    && (cell.text().equals("0")
-                        || (ColumnCandidates.isCounter(cell.text())
-                            && !adjoinsTable(cell.text()))))) {
+        .allMatch(cell ->
+            (cell.mayBeCount() || cell.mayBeFilter())
+                && (cell.text().equals("0")
+                    || (ColumnCandidates.isCounter(cell.text()) && !adjoinsTable(cell.text()))))) {
       return false;
     }
     try (Stream<TableRow> rows = table.wholeTable()) {

@@ -172,11 +172,10 @@ public final class Reconciliation implements Closeable {
       Consumer<Consumer<ComparedDocument>> source, List<String> borders) {
     List<Spool<ComparedDocument>> parts =
         IntStream.rangeClosed(0, borders.size()).mapToObj(_ -> spool(0)).toList();
-    source.accept(
-        document -> {
-          int found = Collections.binarySearch(borders, document.key(), ComparedDocument.KEY_ORDER);
-          parts.get(found < 0 ? -found - 1 : found).add(document);
-        });
+    source.accept(document -> {
+      int found = Collections.binarySearch(borders, document.key(), ComparedDocument.KEY_ORDER);
+      parts.get(found < 0 ? -found - 1 : found).add(document);
+    });
     return parts;
   }
 

@@ -84,16 +84,15 @@ final class MergedCells {
     List<String> cells = new ArrayList<>(row.cells());
     Set<Integer> struck = new HashSet<>(row.struck());
     struck.removeAll(byColumn.keySet());
-    byColumn.forEach(
-        (column, cover) -> {
-          while (cells.size() <= column) {
-            cells.add("");
-          }
-          cells.set(column, cover.value());
-          if (cover.isStruck()) {
-            struck.add(column);
-          }
-        });
+    byColumn.forEach((column, cover) -> {
+      while (cells.size() <= column) {
+        cells.add("");
+      }
+      cells.set(column, cover.value());
+      if (cover.isStruck()) {
+        struck.add(column);
+      }
+    });
     return new TableRow(row.number(), cells, struck);
   }
 

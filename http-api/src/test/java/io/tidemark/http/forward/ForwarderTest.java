@@ -175,11 +175,10 @@ final class ForwarderTest {
   void aWriteMovesOnFromVotersThatAreDownDrainingOrStarting() throws Exception {
     voter(responding(500, "{}")).stop(0);
     voter(refusing("draining", "refused"));
-    voter(
-        exchange -> {
-          targets.removeFirst(); // The watch has noticed too.
-          refusing("not_ready", "refused").handle(exchange);
-        });
+    voter(exchange -> {
+      targets.removeFirst(); // The watch has noticed too.
+      refusing("not_ready", "refused").handle(exchange);
+    });
     assertEquals("200", send(HttpMethod.POST));
   }
 
@@ -211,15 +210,14 @@ final class ForwarderTest {
 
   @Test
   void aFrozenVoterIsAbandoned() throws Exception {
-    voter(
-        _ -> {
-          silent = true;
-          try {
-            testEnded.await();
-          } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-          }
-        });
+    voter(_ -> {
+      silent = true;
+      try {
+        testEnded.await();
+      } catch (InterruptedException e) {
+        Thread.currentThread().interrupt();
+      }
+    });
     assertEquals("UNKNOWN", send(HttpMethod.POST));
   }
 
@@ -234,11 +232,10 @@ final class ForwarderTest {
   @Test
   void aShutdownWaitsForRequestsButNotForLongPolls() throws Exception {
     List<Boolean> awaited = new CopyOnWriteArrayList<>();
-    voter(
-        exchange -> {
-          awaited.add(!admitted.getLast().isDone());
-          responding(200, "{}").handle(exchange);
-        });
+    voter(exchange -> {
+      awaited.add(!admitted.getLast().isDone());
+      responding(200, "{}").handle(exchange);
+    });
     send(HttpMethod.POST);
     admitted.getFirst().get(30, TimeUnit.SECONDS);
     send(HttpMethod.GET, "/v1/events?wait=30s");
@@ -254,11 +251,10 @@ final class ForwarderTest {
   @Test
   void theVoterLearnsTheClientBehindATrustedProxy() throws Exception {
     List<String> clients = new CopyOnWriteArrayList<>();
-    voter(
-        exchange -> {
-          clients.add(exchange.getRequestHeaders().getFirst("Tidemark-Client").split(" ", -1)[0]);
-          responding(200, "{}").handle(exchange);
-        });
+    voter(exchange -> {
+      clients.add(exchange.getRequestHeaders().getFirst("Tidemark-Client").split(" ", -1)[0]);
+      responding(200, "{}").handle(exchange);
+    });
     String loopback = InetAddress.getLoopbackAddress().getHostAddress();
     headers.set("X-Forwarded-For", "192.0.2.7");
     send(HttpMethod.POST);

@@ -22,11 +22,10 @@ class DateHeaderTest {
   @Test
   @SuppressWarnings("JavaUtilDate") // The range that Netty's formatter supports.
   void matchesNettysDateFormatter() {
-    forAll(
-        any -> {
-          long millis = any.longIn(0, YEAR_9999_END);
-          assertEquals(DateFormatter.format(new Date(millis)), dateAt(millis));
-        });
+    forAll(any -> {
+      long millis = any.longIn(0, YEAR_9999_END);
+      assertEquals(DateFormatter.format(new Date(millis)), dateAt(millis));
+    });
   }
 
   private static String dateAt(long millis) {

@@ -232,10 +232,9 @@ final class GenerateHandlerTest {
 
     late.complete(
         Result.of(
-            IssuedIds.of(
-                _ -> {
-                  throw new OutOfMemoryError("no direct memory");
-                })));
+            IssuedIds.of(_ -> {
+              throw new OutOfMemoryError("no direct memory");
+            })));
     channel.runPendingTasks();
 
     assertFalse(channel.isOpen());
@@ -333,10 +332,9 @@ final class GenerateHandlerTest {
     issuing.later.add(
         CompletableFuture.completedFuture(
             Result.of(
-                IssuedIds.of(
-                    text -> {
-                      throw new IllegalStateException("while it was written");
-                    }))));
+                IssuedIds.of(text -> {
+                  throw new IllegalStateException("while it was written");
+                }))));
     channel.writeInbound(post(), last(""), post(), last(""), post(), last(""));
     channel.runPendingTasks();
     assertTrue(response().contains("internal"));

@@ -136,26 +136,24 @@ final class ExportedRowsTest {
           assertEquals(List.of(), file.problems());
           assertEquals(
               documents.stream()
-                  .map(
-                      each ->
-                          List.of(
-                              each.id(),
-                              Objects.toString(each.ref(), ""),
-                              Objects.toString(each.transaction(), ""),
-                              Objects.toString(each.date(), ""),
-                              Objects.toString(each.reason(), ""),
-                              each.state()))
+                  .map(each ->
+                      List.of(
+                          each.id(),
+                          Objects.toString(each.ref(), ""),
+                          Objects.toString(each.transaction(), ""),
+                          Objects.toString(each.date(), ""),
+                          Objects.toString(each.reason(), ""),
+                          each.state()))
                   .toList(),
               file.rows().stream()
-                  .map(
-                      row ->
-                          List.of(
-                              row.id(),
-                              row.ref(),
-                              row.transaction(),
-                              row.date(),
-                              row.reason(),
-                              row.state()))
+                  .map(row ->
+                      List.of(
+                          row.id(),
+                          row.ref(),
+                          row.transaction(),
+                          row.date(),
+                          row.reason(),
+                          row.state()))
                   .toList());
         });
   }

@@ -274,12 +274,11 @@ final class ForeignLayoutsTest {
     Random random = new Random(52);
     for (int run = 0; run < 300; run++) {
       List<String> lines =
-          Stream.generate(
-                  () ->
-                      random
-                          .ints(4, 0, cells.size())
-                          .mapToObj(cells::get)
-                          .collect(Collectors.joining(",")))
+          Stream.generate(() ->
+                  random
+                      .ints(4, 0, cells.size())
+                      .mapToObj(cells::get)
+                      .collect(Collectors.joining(",")))
               .filter(line -> !line.equals(",,,"))
               .limit(10)
               .toList();

@@ -86,9 +86,8 @@ public final class Availability implements Checker {
   private void recordAffected(JsonNode value) {
     affected.clear();
     value.path("nodes").forEach(node -> affected.add(node.asString()));
-    open.replaceAll(
-        (process, call) ->
-            new PendingRequest(call.operation(), call.excused() || isExcused(call.operation())));
+    open.replaceAll((process, call) ->
+        new PendingRequest(call.operation(), call.excused() || isExcused(call.operation())));
   }
 
   private boolean isExcused(Operation call) {

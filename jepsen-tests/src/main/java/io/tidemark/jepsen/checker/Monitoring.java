@@ -63,11 +63,10 @@ public final class Monitoring implements Checker {
         .reports(from + UNREPORTED_MILLIS_MAX, to)
         .filter(report -> !isExplainedAround(report, node))
         .findFirst()
-        .ifPresent(
-            report ->
-                findings.violation(
-                    "%s failed %s requests from %.0f s to %.0f s, but no finding said so at %.0f s"
-                        .formatted(node, kind, from / 1e3, to / 1e3, report.done() / 1e3)));
+        .ifPresent(report ->
+            findings.violation(
+                "%s failed %s requests from %.0f s to %.0f s, but no finding said so at %.0f s"
+                    .formatted(node, kind, from / 1e3, to / 1e3, report.done() / 1e3)));
   }
 
   private boolean isExplainedAround(Report report, String node) {

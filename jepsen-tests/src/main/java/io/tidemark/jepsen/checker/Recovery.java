@@ -100,11 +100,10 @@ public final class Recovery implements Checker {
         (name, count) -> findings.figure("without_reservation." + name, count));
     reservations.forEach((name, millis) -> figures("reservation", name, millis));
     recoveries.forEach((name, millis) -> figures("serving", name, millis));
-    affectedResponses.forEach(
-        (name, responses) -> {
-          findings.figure("hurt_answered." + name, responses[0]);
-          findings.figure("hurt_refused." + name, responses[1]);
-        });
+    affectedResponses.forEach((name, responses) -> {
+      findings.figure("hurt_answered." + name, responses[0]);
+      findings.figure("hurt_refused." + name, responses[1]);
+    });
     countLateStarts();
     return findings.verdict();
   }

@@ -184,15 +184,14 @@ public final class Register implements Checker {
       }
       checkState(operation, owner, row.path("state").asString());
     }
-    acknowledged.forEach(
-        (owner, document) -> {
-          Set<String> ids = registered.getOrDefault(owner, Set.of());
-          if (document.line().equals(line) && !ids.equals(document.ids())) {
-            violation(
-                operation,
-                "%s got %s, but the register has %s".formatted(owner.text(), document.ids(), ids));
-          }
-        });
+    acknowledged.forEach((owner, document) -> {
+      Set<String> ids = registered.getOrDefault(owner, Set.of());
+      if (document.line().equals(line) && !ids.equals(document.ids())) {
+        violation(
+            operation,
+            "%s got %s, but the register has %s".formatted(owner.text(), document.ids(), ids));
+      }
+    });
     amendmentsOf(audit).missingFrom(audit).forEach(what -> violation(operation, what));
     if (audit.has("mark")) {
       List<String> discrepancies = new ArrayList<>(LineAudit.discrepancies(audit));
@@ -234,13 +233,12 @@ public final class Register implements Checker {
     findings.figure("audits", audits);
     findings.figure("listed", listed);
     successes.forEach((call, count) -> findings.figure("ok." + call, count));
-    refusals.forEach(
-        (call, count) -> {
-          findings.figure("refused." + call, count);
-          if (count >= REFUSALS_MAX && !successes.containsKey(call)) {
-            findings.unknown("all %d calls of %s were refused".formatted(count, call));
-          }
-        });
+    refusals.forEach((call, count) -> {
+      findings.figure("refused." + call, count);
+      if (count >= REFUSALS_MAX && !successes.containsKey(call)) {
+        findings.unknown("all %d calls of %s were refused".formatted(count, call));
+      }
+    });
     if (audits == 0 || !unaudited.isEmpty()) {
       findings.unknown("%d registers were read at the end; not %s".formatted(audits, unaudited));
     }

@@ -54,15 +54,14 @@ public final class Restored implements Checker {
             "operation %d: restored with epoch %s, not %d"
                 .formatted(operation.index(), restored.path("epoch"), epoch));
       }
-      largest.forEach(
-          (line, value) -> {
-            JsonNode mark = restored.path("lines").path(line).path("mark");
-            if (mark.isIntegralNumber() && mark.asLong() <= value) {
-              findings.violation(
-                  "operation %d: %s was restored with mark %s, but %d was issued before"
-                      .formatted(operation.index(), line, mark, value));
-            }
-          });
+      largest.forEach((line, value) -> {
+        JsonNode mark = restored.path("lines").path(line).path("mark");
+        if (mark.isIntegralNumber() && mark.asLong() <= value) {
+          findings.violation(
+              "operation %d: %s was restored with mark %s, but %d was issued before"
+                  .formatted(operation.index(), line, mark, value));
+        }
+      });
     }
     if (hashes.size() != 1) {
       findings.violation(

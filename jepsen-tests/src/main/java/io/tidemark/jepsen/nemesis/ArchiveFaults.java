@@ -118,13 +118,12 @@ final class ArchiveFaults {
   private Injection fenceLive() {
     AtomicBoolean refused = new AtomicBoolean();
     db.masterKeys()
-        .withoutNewKeys(
-            () -> {
-              refused.set(archive.restore(backup).isRefused(FENCE_LIVE));
-              if (refused.get()) {
-                archive.restore(backup, FENCE_LIVE).requireSuccess();
-              }
-            });
+        .withoutNewKeys(() -> {
+          refused.set(archive.restore(backup).isRefused(FENCE_LIVE));
+          if (refused.get()) {
+            archive.restore(backup, FENCE_LIVE).requireSuccess();
+          }
+        });
     return replaceOnceHalted().withDetail(Archived.REFUSED, refused.get());
   }
 

@@ -46,11 +46,9 @@ public final class Faults {
     return ALL.stream()
         .filter(fault -> fault.name().equals(name))
         .findAny()
-        .orElseThrow(
-            () ->
-                new IllegalArgumentException(
-                    "unknown fault %s; available faults: %s"
-                        .formatted(
-                            name, String.join(", ", ALL.stream().map(Fault::name).toList()))));
+        .orElseThrow(() ->
+            new IllegalArgumentException(
+                "unknown fault %s; available faults: %s"
+                    .formatted(name, String.join(", ", ALL.stream().map(Fault::name).toList()))));
   }
 }

@@ -32,16 +32,15 @@ final class MembershipFaults {
     Node leader = Victims.leader(db, random);
     OperatorCommand add = add(db, spare);
     db.masterKeys()
-        .withoutNewKeys(
-            () -> {
-              db.startJoining(spare);
-              if (leaderDies) {
-                Db.pause(Duration.ofMillis(random.nextLong(4_000)));
-                leader.kill();
-                db.start(leader);
-              }
-              add.requireSuccess();
-            });
+        .withoutNewKeys(() -> {
+          db.startJoining(spare);
+          if (leaderDies) {
+            Db.pause(Duration.ofMillis(random.nextLong(4_000)));
+            leader.kill();
+            db.start(leader);
+          }
+          add.requireSuccess();
+        });
     return untilRemoved(db, spare, leaderDies ? List.of(spare, leader) : List.of(spare));
   }
 
@@ -57,21 +56,20 @@ final class MembershipFaults {
     down.kill();
     OperatorCommand add = add(db, spare);
     db.masterKeys()
-        .withoutNewKeys(
-            () -> {
-              db.startJoining(spare);
-              Db.require("the new node got no entries", () -> !DataFiles.LOG.of(spare).isEmpty());
-              Db.pause(delay);
-              victim.kill();
-              add.kill();
-              Db.pause(STEP_DOWN);
-              if (victim.equals(spare)) {
-                db.startJoining(spare);
-              } else {
-                db.start(victim);
-              }
-              add(db, spare).requireSuccess();
-            });
+        .withoutNewKeys(() -> {
+          db.startJoining(spare);
+          Db.require("the new node got no entries", () -> !DataFiles.LOG.of(spare).isEmpty());
+          Db.pause(delay);
+          victim.kill();
+          add.kill();
+          Db.pause(STEP_DOWN);
+          if (victim.equals(spare)) {
+            db.startJoining(spare);
+          } else {
+            db.start(victim);
+          }
+          add(db, spare).requireSuccess();
+        });
     return untilRemoved(
             db, spare, Stream.concat(db.nodes().stream(), Stream.of(spare)).distinct().toList())
         .withDetail("crashed", victim);

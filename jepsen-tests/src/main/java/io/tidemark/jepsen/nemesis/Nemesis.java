@@ -223,11 +223,10 @@ public final class Nemesis {
     OperatorCommand rejoin =
         OperatorCommand.start(db, "member", "rejoin", node.name(), "--yes", "--wait", "100s");
     db.masterKeys()
-        .withoutNewKeys(
-            () -> {
-              db.startJoining(node);
-              rejoin.requireSuccess();
-            });
+        .withoutNewKeys(() -> {
+          db.startJoining(node);
+          rejoin.requireSuccess();
+        });
     note("rejoined", JSON.createObjectNode().put("node", node.name()));
   }
 

@@ -63,12 +63,11 @@ final class OverloadFaults {
     Db.require("%s does not serve %s".formatted(victim, path), served);
     ExecutorService callers = Executors.newVirtualThreadPerTaskExecutor();
     for (int i = 0; i < CALLERS; i++) {
-      callers.execute(
-          () -> {
-            while (!callers.isShutdown()) {
-              victim.client().sendImpatiently(method, path, PATIENCE);
-            }
-          });
+      callers.execute(() -> {
+        while (!callers.isShutdown()) {
+          victim.client().sendImpatiently(method, path, PATIENCE);
+        }
+      });
     }
     Runnable heal =
         () -> {

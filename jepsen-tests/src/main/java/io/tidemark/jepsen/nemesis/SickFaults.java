@@ -238,14 +238,13 @@ final class SickFaults {
     ExecutorService clients = Executors.newVirtualThreadPerTaskExecutor();
     for (int i = 0; i < perNode * nodes.size(); i++) {
       Node node = nodes.get(i % nodes.size());
-      clients.execute(
-          () -> {
-            while (!clients.isShutdown()) {
-              if (!node.client().post("/generate", request).isOk()) {
-                Db.pause(FLOOD_PAUSE);
-              }
-            }
-          });
+      clients.execute(() -> {
+        while (!clients.isShutdown()) {
+          if (!node.client().post("/generate", request).isOk()) {
+            Db.pause(FLOOD_PAUSE);
+          }
+        }
+      });
     }
     return clients;
   }

@@ -72,15 +72,14 @@ final class SnapshotFaults {
     List<Node> others = db.others(victim);
     long last =
         others.stream()
-            .flatMap(
-                node ->
-                    node
-                        .client()
-                        .get("/v1/cluster?consistency=local")
-                        .body()
-                        .path("members")
-                        .findValues("applied_index")
-                        .stream())
+            .flatMap(node ->
+                node
+                    .client()
+                    .get("/v1/cluster?consistency=local")
+                    .body()
+                    .path("members")
+                    .findValues("applied_index")
+                    .stream())
             .mapToLong(index -> index.asLong())
             .max()
             .orElse(Long.MAX_VALUE);
@@ -88,9 +87,8 @@ final class SnapshotFaults {
         UNTIL_PURGED,
         () -> {
           // Each of these is an entry of the log.
-          others.forEach(
-              node ->
-                  node.client().post("/generate", "{\"namespace\":\"%s\"}".formatted(Node.PROBE)));
+          others.forEach(node ->
+              node.client().post("/generate", "{\"namespace\":\"%s\"}".formatted(Node.PROBE)));
           return others.stream().allMatch(node -> DataFiles.logStart(node) > last);
         });
   }
@@ -102,11 +100,8 @@ final class SnapshotFaults {
     try (WatchService watch = victim.dataDir().getFileSystem().newWatchService()) {
       created(victim, directory).register(watch, StandardWatchEventKinds.ENTRY_CREATE);
       Thread.ofVirtual()
-          .start(
-              () ->
-                  victim
-                      .client()
-                      .post("/v1/cluster/members/%s/snapshot".formatted(victim.name()), ""));
+          .start(() ->
+              victim.client().post("/v1/cluster/members/%s/snapshot".formatted(victim.name()), ""));
       return killed(victim, sawAny(watch, ""), after, Node::kill);
     } catch (IOException e) {
       throw new UncheckedIOException(e);

@@ -33,18 +33,17 @@ final class StoreFaults {
 
   static List<Fault> all() {
     return Stream.of(Archive.ASYNC, Archive.SYNC)
-        .flatMap(
-            mode ->
-                Stream.of(
-                    of("down", mode, (db, random) -> outage(db, random, mode, Failure.DOWN)),
-                    of("silent", mode, (db, random) -> outage(db, random, mode, Failure.SILENT)),
-                    of("slow", mode, (db, _) -> impair(db, db.nodes(), Failure.SLOW)),
-                    of(
-                        "lost-responses",
-                        mode,
-                        (db, _) -> impair(db, db.nodes(), Failure.LOST_RESPONSES)),
-                    of("conflicts", mode, (db, _) -> impair(db, db.nodes(), Failure.CONFLICTS)),
-                    of("cut-leader", mode, StoreFaults::cutLeader)))
+        .flatMap(mode ->
+            Stream.of(
+                of("down", mode, (db, random) -> outage(db, random, mode, Failure.DOWN)),
+                of("silent", mode, (db, random) -> outage(db, random, mode, Failure.SILENT)),
+                of("slow", mode, (db, _) -> impair(db, db.nodes(), Failure.SLOW)),
+                of(
+                    "lost-responses",
+                    mode,
+                    (db, _) -> impair(db, db.nodes(), Failure.LOST_RESPONSES)),
+                of("conflicts", mode, (db, _) -> impair(db, db.nodes(), Failure.CONFLICTS)),
+                of("cut-leader", mode, StoreFaults::cutLeader)))
         .toList();
   }
 

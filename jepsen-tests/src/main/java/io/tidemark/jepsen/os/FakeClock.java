@@ -78,10 +78,9 @@ public final class FakeClock {
   private static Optional<Path> installed() {
     try (Stream<Path> folders = Files.list(Path.of("/usr/lib"))) {
       return folders
-          .flatMap(
-              folder ->
-                  List.of("libfaketimeMT.so.1", "libfaketime.so.1").stream()
-                      .map(name -> folder.resolve("faketime").resolve(name)))
+          .flatMap(folder ->
+              List.of("libfaketimeMT.so.1", "libfaketime.so.1").stream()
+                  .map(name -> folder.resolve("faketime").resolve(name)))
           .filter(Files::exists)
           .findFirst();
     } catch (IOException e) {

@@ -38,12 +38,11 @@ public final class Machine {
     if (!"root".equals(System.getProperty("user.name"))) {
       missing.add("root, to make hosts with networks, clocks and disks of their own");
     }
-    PACKAGES.forEach(
-        (command, name) -> {
-          if (!isOnPath(command)) {
-            missing.add("the command %s: install the package %s".formatted(command, name));
-          }
-        });
+    PACKAGES.forEach((command, name) -> {
+      if (!isOnPath(command)) {
+        missing.add("the command %s: install the package %s".formatted(command, name));
+      }
+    });
     return missing;
   }
 

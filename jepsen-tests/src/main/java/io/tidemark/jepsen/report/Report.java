@@ -91,15 +91,14 @@ public final class Report {
     Map<String, JsonNode> figures = new TreeMap<>();
     checker.path("figures").properties().forEach(f -> figures.put(f.getKey(), f.getValue()));
     List<String> texts = new ArrayList<>();
-    figures.forEach(
-        (name, value) ->
-            texts.add(
-                "%s&nbsp;<code>%s</code>"
-                    .formatted(
-                        name,
-                        value.isIntegralNumber()
-                            ? "%,d".formatted(value.asLong())
-                            : String.format(Locale.ROOT, "%.1f", value.asDouble()))));
+    figures.forEach((name, value) ->
+        texts.add(
+            "%s&nbsp;<code>%s</code>"
+                .formatted(
+                    name,
+                    value.isIntegralNumber()
+                        ? "%,d".formatted(value.asLong())
+                        : String.format(Locale.ROOT, "%.1f", value.asDouble()))));
     body.append(String.join(" &ensp; ", texts));
     if (!checker.path("violations").isEmpty()) {
       body.append("<ul class='violations'>");

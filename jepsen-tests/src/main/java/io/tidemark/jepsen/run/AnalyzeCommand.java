@@ -39,10 +39,9 @@ public final class AnalyzeCommand implements Callable<Integer> {
         return 2;
       }
       Report.write(directory.resolve("..").normalize(), directory);
-      verdicts.forEach(
-          verdict ->
-              System.out.printf(
-                  "%s  %s %s%n", directory.getFileName(), verdict.checker(), verdict.validity()));
+      verdicts.forEach(verdict ->
+          System.out.printf(
+              "%s  %s %s%n", directory.getFileName(), verdict.checker(), verdict.validity()));
       passed &= verdicts.stream().allMatch(Verdict::isValid);
       Optional<ReleaseRun> release = releaseIn(directory);
       if (release.isPresent()) {

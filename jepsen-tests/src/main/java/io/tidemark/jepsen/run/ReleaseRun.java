@@ -109,12 +109,11 @@ record ReleaseRun(
             90,
             List.of("isolate-leader", "isolate-leader-inbound", "isolate-leader-outbound"),
             Stream.of("isolate-leader", "isolate-leader-inbound", "isolate-leader-outbound")
-                .flatMap(
-                    fault ->
-                        Stream.of(
-                            atMost("recovery", "serving_max_ms." + fault, 5_000),
-                            atLeast("recovery", "hurt_answered." + fault, 1),
-                            atLeast("recovery", "hurt_refused." + fault, 1)))
+                .flatMap(fault ->
+                    Stream.of(
+                        atMost("recovery", "serving_max_ms." + fault, 5_000),
+                        atLeast("recovery", "hurt_answered." + fault, 1),
+                        atLeast("recovery", "hurt_refused." + fault, 1)))
                 .toArray(ReleaseRequirement[]::new)),
         usual(
                 "revoked-keys",

@@ -218,10 +218,9 @@ public final class TestCommand implements Callable<Integer> {
     }
     for (Fault fault : named) {
       obstacle(fault, workload, nodes, issuers, encryption)
-          .ifPresent(
-              why -> {
-                throw new IllegalArgumentException("%s %s".formatted(fault.name(), why));
-              });
+          .ifPresent(why -> {
+            throw new IllegalArgumentException("%s %s".formatted(fault.name(), why));
+          });
     }
     return named;
   }

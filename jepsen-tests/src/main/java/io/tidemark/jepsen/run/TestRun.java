@@ -126,14 +126,13 @@ public final class TestRun {
   private static Thread start(History history, String name, Runnable work) {
     return Thread.ofVirtual()
         .name(name)
-        .start(
-            () -> {
-              try {
-                work.run();
-              } catch (RuntimeException e) {
-                recordHarnessFailure(history, name, e);
-              }
-            });
+        .start(() -> {
+          try {
+            work.run();
+          } catch (RuntimeException e) {
+            recordHarnessFailure(history, name, e);
+          }
+        });
   }
 
   private void execute(History history) throws IOException {

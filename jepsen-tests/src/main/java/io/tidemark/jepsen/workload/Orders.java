@@ -95,9 +95,8 @@ final class Orders implements Workload {
         receiver = allowed.isOk() ? url : null;
       }
       open.takeResponses()
-          .forEach(
-              undone ->
-                  session.record("undo", Operation.Type.OK, session.node().name(), undone, null));
+          .forEach(undone ->
+              session.record("undo", Operation.Type.OK, session.node().name(), undone, null));
     };
   }
 

@@ -70,11 +70,10 @@ public final class Workloads {
         .map(Supplier::get)
         .filter(workload -> workload.name().equals(name))
         .findAny()
-        .orElseThrow(
-            () ->
-                new IllegalArgumentException(
-                    "unknown workload %s; available workloads: %s"
-                        .formatted(name, String.join(", ", names()))));
+        .orElseThrow(() ->
+            new IllegalArgumentException(
+                "unknown workload %s; available workloads: %s"
+                    .formatted(name, String.join(", ", names()))));
   }
 
   /** Several workloads in turn, each checked by its own checkers. */

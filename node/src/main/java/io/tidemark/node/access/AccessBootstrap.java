@@ -140,14 +140,13 @@ public final class AccessBootstrap {
     var _ =
         proposer
             .propose(new AccessCommand.BootstrapAccess(key.id(), key.secret()), context)
-            .whenComplete(
-                (_, thrown) -> {
-                  if (thrown == null) {
-                    retry();
-                  } else {
-                    done.completeExceptionally(thrown);
-                  }
-                });
+            .whenComplete((_, thrown) -> {
+              if (thrown == null) {
+                retry();
+              } else {
+                done.completeExceptionally(thrown);
+              }
+            });
   }
 
   private void retry() {

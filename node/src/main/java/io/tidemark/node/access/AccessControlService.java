@@ -197,16 +197,15 @@ public final class AccessControlService {
    * quorum.
    */
   public Map<String, String> names(Caller caller, List<String> principals) {
-    return state.readLocal(
-        view -> {
-          Map<String, String> names = new LinkedHashMap<>();
-          for (String principal : principals) {
-            PrincipalNames.of(view, caller, new Principal(principal))
-                .filter(name -> !name.isBlank())
-                .ifPresent(name -> names.put(principal, name));
-          }
-          return names;
-        });
+    return state.readLocal(view -> {
+      Map<String, String> names = new LinkedHashMap<>();
+      for (String principal : principals) {
+        PrincipalNames.of(view, caller, new Principal(principal))
+            .filter(name -> !name.isBlank())
+            .ifPresent(name -> names.put(principal, name));
+      }
+      return names;
+    });
   }
 
   /** Checks whether a key has a permission, and through which grant. */
@@ -215,13 +214,12 @@ public final class AccessControlService {
       AccessKeyId id,
       Permission permission,
       Optional<NamespaceName> namespace) {
-    return state.read(
-        view ->
-            verdict(
-                key(view, context.tenant(), id),
-                permission,
-                namespace.map(NamespaceName::value).orElse(null),
-                view.cluster().replicatedTimeMillis()));
+    return state.read(view ->
+        verdict(
+            key(view, context.tenant(), id),
+            permission,
+            namespace.map(NamespaceName::value).orElse(null),
+            view.cluster().replicatedTimeMillis()));
   }
 
   private static Verdict verdict(

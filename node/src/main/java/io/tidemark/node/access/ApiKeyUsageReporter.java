@@ -65,12 +65,11 @@ public final class ApiKeyUsageReporter {
       var _ =
           proposer
               .propose(new AccessCommand.NoteKeyUse(batch), RequestContext.ofNode())
-              .thenAccept(
-                  proposal -> {
-                    if (!(proposal instanceof Proposal.Decided)) {
-                      batch.forEach(reported::remove);
-                    }
-                  });
+              .thenAccept(proposal -> {
+                if (!(proposal instanceof Proposal.Decided)) {
+                  batch.forEach(reported::remove);
+                }
+              });
     }
   }
 }

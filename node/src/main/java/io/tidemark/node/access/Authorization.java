@@ -126,12 +126,11 @@ public final class Authorization {
       var _ =
           proposer
               .propose(new EventCommand.RecordDenials(refusals), RequestContext.ofNode())
-              .thenAccept(
-                  proposal -> {
-                    if (proposal instanceof Proposal.Refused) {
-                      authorizer.refused().putBack(refusals);
-                    }
-                  });
+              .thenAccept(proposal -> {
+                if (proposal instanceof Proposal.Refused) {
+                  authorizer.refused().putBack(refusals);
+                }
+              });
     }
   }
 

@@ -83,17 +83,16 @@ final class Denials {
   /** Returns the groups, newest first. */
   synchronized List<Denial> latest() {
     List<Denial> latest = new ArrayList<>();
-    counts.forEach(
-        (group, count) ->
-            latest.add(
-                new Denial(
-                    group.principal(),
-                    group.from(),
-                    group.permission(),
-                    group.namespace(),
-                    group.fault(),
-                    count.times(),
-                    count.last())));
+    counts.forEach((group, count) ->
+        latest.add(
+            new Denial(
+                group.principal(),
+                group.from(),
+                group.permission(),
+                group.namespace(),
+                group.fault(),
+                count.times(),
+                count.last())));
     latest.sort(Comparator.comparing(Denial::last).reversed());
     return latest;
   }

@@ -23,10 +23,9 @@ public final class PrincipalNames {
     return principal
         .key()
         .map(id -> view.table(ApiKeyRecord.TABLE).get(id))
-        .filter(
-            key ->
-                principal.equals(caller.principal())
-                    || (key.tenant().equals(caller.tenant()) && caller.may(Permission.READ, null)))
+        .filter(key ->
+            principal.equals(caller.principal())
+                || (key.tenant().equals(caller.tenant()) && caller.may(Permission.READ, null)))
         .map(key -> key.terms().description());
   }
 }

@@ -47,15 +47,10 @@ final class RefusedRequests {
   /** Returns and resets the counts. */
   synchronized List<EventCommand.DeniedRequests> take() {
     List<EventCommand.DeniedRequests> taken = new ArrayList<>();
-    counts.forEach(
-        (group, count) ->
-            taken.add(
-                new EventCommand.DeniedRequests(
-                    group.tenant(),
-                    group.principal(),
-                    group.permission(),
-                    group.namespace(),
-                    count)));
+    counts.forEach((group, count) ->
+        taken.add(
+            new EventCommand.DeniedRequests(
+                group.tenant(), group.principal(), group.permission(), group.namespace(), count)));
     counts.clear();
     return taken;
   }

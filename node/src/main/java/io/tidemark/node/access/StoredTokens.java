@@ -36,11 +36,10 @@ public record StoredTokens(StateReader state) implements TokenState {
   }
 
   private <K extends Comparable<? super K>, V> List<V> all(TableId<K, V> table) {
-    return state.read(
-        view -> {
-          List<V> records = new ArrayList<>();
-          view.table(table).scanAll((key, record) -> records.add(record));
-          return records;
-        });
+    return state.read(view -> {
+      List<V> records = new ArrayList<>();
+      view.table(table).scanAll((key, record) -> records.add(record));
+      return records;
+    });
   }
 }

@@ -111,11 +111,10 @@ final class TokenVerifier {
   /** Returns whether an entry of this name is stored for the same tenant and provider. */
   boolean isStillTrusted(TokenIssuerRecord entry) {
     return tokens.tokenIssuers().stream()
-        .anyMatch(
-            stored ->
-                stored.name().equals(entry.name())
-                    && stored.tenant().equals(entry.tenant())
-                    && stored.trusted().issuer().equals(entry.trusted().issuer()));
+        .anyMatch(stored ->
+            stored.name().equals(entry.name())
+                && stored.tenant().equals(entry.tenant())
+                && stored.trusted().issuer().equals(entry.trusted().issuer()));
   }
 
   private Verification verify(String text) {

@@ -85,11 +85,10 @@ public final class ApiKeyFile {
   public static RootKey readRoot(Path file) {
     ApiKeyText key =
         ApiKeyText.parse(read(file))
-            .orElseThrow(
-                () ->
-                    new IllegalArgumentException(
-                        "the key in %s is mistyped; generate one with 'tidemark access draw'"
-                            .formatted(file)));
+            .orElseThrow(() ->
+                new IllegalArgumentException(
+                    "the key in %s is mistyped; generate one with 'tidemark access draw'"
+                        .formatted(file)));
     return new RootKey(key.id(), key.hash());
   }
 }

@@ -229,15 +229,13 @@ final class NodeConfigCheck {
       given.error(
           Settings.HTTP, "%s collides with raft %s; give each its own port".formatted(http, raft));
     }
-    peers.forEach(
-        (peer, address) -> {
-          if (!peer.equals(name) && address.equals(http)) {
-            given.error(
-                Settings.HTTP,
-                "%s is the Raft address of peer %s; give HTTP a port of its own"
-                    .formatted(http, peer));
-          }
-        });
+    peers.forEach((peer, address) -> {
+      if (!peer.equals(name) && address.equals(http)) {
+        given.error(
+            Settings.HTTP,
+            "%s is the Raft address of peer %s; give HTTP a port of its own".formatted(http, peer));
+      }
+    });
   }
 
   void requireNoCollision(@Nullable HostPort redis, @Nullable HostPort other, String what) {

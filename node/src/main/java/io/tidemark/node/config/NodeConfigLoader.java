@@ -134,15 +134,14 @@ public final class NodeConfigLoader {
     Optional<Map<String, GivenValue>> inFile = YamlSettings.read(file, given.errors);
     inFile
         .orElse(Map.of())
-        .forEach(
-            (name, value) -> {
-              Setting<?> setting = Settings.find(name);
-              if (setting != null) {
-                given.put(setting, value);
-              } else {
-                given.errors.add(unknown(value.origin(), name));
-              }
-            });
+        .forEach((name, value) -> {
+          Setting<?> setting = Settings.find(name);
+          if (setting != null) {
+            given.put(setting, value);
+          } else {
+            given.errors.add(unknown(value.origin(), name));
+          }
+        });
     return inFile.isPresent();
   }
 
@@ -169,17 +168,16 @@ public final class NodeConfigLoader {
         Settings.all().stream().collect(Collectors.toMap(Setting::variable, setting -> setting));
     // Sorted, so that the same environment gives the same messages in the same order.
     new TreeMap<>(environment)
-        .forEach(
-            (variable, value) -> {
-              Setting<?> setting = byVariable.get(variable);
-              if (setting == null) {
-                rejectUnknownVariable(variable);
-              } else if (value.isBlank()) {
-                given.errors.add("%s is empty; give it a value or unset it".formatted(variable));
-              } else {
-                given.put(setting, new GivenValue(value.strip(), variable));
-              }
-            });
+        .forEach((variable, value) -> {
+          Setting<?> setting = byVariable.get(variable);
+          if (setting == null) {
+            rejectUnknownVariable(variable);
+          } else if (value.isBlank()) {
+            given.errors.add("%s is empty; give it a value or unset it".formatted(variable));
+          } else {
+            given.put(setting, new GivenValue(value.strip(), variable));
+          }
+        });
   }
 
   private void rejectUnknownVariable(String variable) {
@@ -198,27 +196,24 @@ public final class NodeConfigLoader {
                   variable,
                   meant
                       .map(setting -> "Did you mean %s?".formatted(setting.variable()))
-                      .orElseGet(
-                          () ->
-                              "There are: "
-                                  + Settings.all().stream()
-                                      .map(Setting::variable)
-                                      .collect(Collectors.joining(", ")))));
+                      .orElseGet(() ->
+                          "There are: "
+                              + Settings.all().stream()
+                                  .map(Setting::variable)
+                                  .collect(Collectors.joining(", ")))));
     }
   }
 
   private void takeFlags(Map<String, String> flags) {
-    flags.forEach(
-        (path, value) -> {
-          Setting<?> setting = Settings.find(path);
-          if (setting == null) {
-            given.errors.add(unknown(Setting.flagOf(path), path));
-          } else if (value.isBlank()) {
-            given.errors.add(
-                "%s is empty; give it a value or leave it out".formatted(setting.flag()));
-          } else {
-            given.put(setting, new GivenValue(value.strip(), setting.flag()));
-          }
-        });
+    flags.forEach((path, value) -> {
+      Setting<?> setting = Settings.find(path);
+      if (setting == null) {
+        given.errors.add(unknown(Setting.flagOf(path), path));
+      } else if (value.isBlank()) {
+        given.errors.add("%s is empty; give it a value or leave it out".formatted(setting.flag()));
+      } else {
+        given.put(setting, new GivenValue(value.strip(), setting.flag()));
+      }
+    });
   }
 }

@@ -28,25 +28,23 @@ final class PeerTlsCheck {
    * @return {@link PeerTls#OFF} if TLS is disabled or a setting is invalid
    */
   PeerTls result(@Nullable NodeName node) {
-    return checked(
-        (file, certificate) -> {
-          if (node != null) {
-            requireNamed(file, certificate, node);
-          }
-        });
+    return checked((file, certificate) -> {
+      if (node != null) {
+        requireNamed(file, certificate, node);
+      }
+    });
   }
 
   /** Like {@link #result}, but the certificate must be an issuer's. */
   PeerTls resultForIssuer() {
-    return checked(
-        (file, certificate) -> {
-          if (!NodeUri.isIssuer(certificate)) {
-            given.error(
-                Settings.PEER_TLS_CERTIFICATE,
-                "%s is not an issuer's certificate; it needs the subject alternative name URI:%s, and 'tidemark certs issue --issuer' makes one with it"
-                    .formatted(file, NodeUri.ISSUER));
-          }
-        });
+    return checked((file, certificate) -> {
+      if (!NodeUri.isIssuer(certificate)) {
+        given.error(
+            Settings.PEER_TLS_CERTIFICATE,
+            "%s is not an issuer's certificate; it needs the subject alternative name URI:%s, and 'tidemark certs issue --issuer' makes one with it"
+                .formatted(file, NodeUri.ISSUER));
+      }
+    });
   }
 
   private PeerTls checked(BiConsumer<Path, X509Certificate> checkName) {
@@ -101,12 +99,11 @@ final class PeerTlsCheck {
       FILES.stream()
           .filter(given::isSet)
           .findFirst()
-          .ifPresent(
-              file ->
-                  given.error(
-                      file,
-                      "is set, but %s is not; give 'required' to the nodes of a new cluster, and 'accept' first to those of one that runs in plaintext"
-                          .formatted(Settings.PEER_TLS_MODE)));
+          .ifPresent(file ->
+              given.error(
+                  file,
+                  "is set, but %s is not; give 'required' to the nodes of a new cluster, and 'accept' first to those of one that runs in plaintext"
+                      .formatted(Settings.PEER_TLS_MODE)));
     }
     return given.parse(Settings.PEER_TLS_MODE);
   }

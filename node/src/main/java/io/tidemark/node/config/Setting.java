@@ -87,11 +87,10 @@ public final class Setting<T> {
 
   <G> Setting<T> reportedAs(
       Function<NodeConfig, @Nullable G> group, Function<G, @Nullable Object> value) {
-    return reportedAs(
-        config -> {
-          G present = group.apply(config);
-          return present == null ? null : value.apply(present);
-        });
+    return reportedAs(config -> {
+      G present = group.apply(config);
+      return present == null ? null : value.apply(present);
+    });
   }
 
   /** Returns the path in the file: {@code data_dir}, {@code limits.hold_millis_max}. */

@@ -167,12 +167,11 @@ public final class Settings {
           .help(
               "Run 'tidemark cluster time set' with this limit at startup, unless the cluster has"
                   + " one. For machines that get paused (default: none).")
-          .reportedAs(
-              config ->
-                  config.start().stepLimitMillis().stream()
-                      .mapToObj(millis -> millis / 1_000 + "s")
-                      .findFirst()
-                      .orElse(null));
+          .reportedAs(config ->
+              config.start().stepLimitMillis().stream()
+                  .mapToObj(millis -> millis / 1_000 + "s")
+                  .findFirst()
+                  .orElse(null));
 
   static final Setting<String> ZONE =
       define("zone", "ZONE", Zones::parseName)

@@ -79,12 +79,11 @@ final class IdempotentRequest {
     Optional<Propose> ready = prepareWithoutBlocking();
     CompletableFuture<Result<IssuedIds>> issued =
         ready.isPresent() ? proposeAsync(ready.get()) : blocking.run(this::run);
-    return issued.whenComplete(
-        (result, _) -> {
-          if (result instanceof Result.Success<IssuedIds>(IssuedIds ids) && !ids.replayed()) {
-            context.metrics().committed(context.ticker().nanos() - begun);
-          }
-        });
+    return issued.whenComplete((result, _) -> {
+      if (result instanceof Result.Success<IssuedIds>(IssuedIds ids) && !ids.replayed()) {
+        context.metrics().committed(context.ticker().nanos() - begun);
+      }
+    });
   }
 
   /** Returns the command to propose, or empty if the request needs a thread. */
@@ -114,19 +113,18 @@ final class IdempotentRequest {
     return context
         .proposer()
         .propose(step.command(), request.context())
-        .thenCompose(
-            proposal -> {
-              if (!ReservationResult.isOutsidePeriod(proposal, context.periodClock())
-                  && proposal instanceof Proposal.Decided decided
-                  && IdempotentOutcomes.isFinal(step, decided)
-                  && outcomes.verdict(step, decided) instanceof Finish(var result)) {
-                return CompletableFuture.completedFuture(result);
-              }
-              if (proposal instanceof Proposal.Unknown(String detail) && isPastDeadline()) {
-                return CompletableFuture.completedFuture(Result.failure(undecided(detail)));
-              }
-              return CompletableFuture.supplyAsync(this::run, Thread::startVirtualThread);
-            });
+        .thenCompose(proposal -> {
+          if (!ReservationResult.isOutsidePeriod(proposal, context.periodClock())
+              && proposal instanceof Proposal.Decided decided
+              && IdempotentOutcomes.isFinal(step, decided)
+              && outcomes.verdict(step, decided) instanceof Finish(var result)) {
+            return CompletableFuture.completedFuture(result);
+          }
+          if (proposal instanceof Proposal.Unknown(String detail) && isPastDeadline()) {
+            return CompletableFuture.completedFuture(Result.failure(undecided(detail)));
+          }
+          return CompletableFuture.supplyAsync(this::run, Thread::startVirtualThread);
+        });
   }
 
   /**

@@ -151,11 +151,10 @@ public final class IssuingService implements IdIssuing {
     // If the reservation fails, for example without a leader or after a rule change, the request
     // continues on a thread of its own.
     joined.add(new Joined(ids, deadline));
-    return ids.thenCompose(
-        writer ->
-            writer != null
-                ? CompletableFuture.completedFuture(Result.of(IssuedIds.of(writer)))
-                : CompletableFuture.supplyAsync(onThread, Thread::startVirtualThread));
+    return ids.thenCompose(writer ->
+        writer != null
+            ? CompletableFuture.completedFuture(Result.of(IssuedIds.of(writer)))
+            : CompletableFuture.supplyAsync(onThread, Thread::startVirtualThread));
   }
 
   /**

@@ -76,13 +76,12 @@ public final class IssuerLease {
       var _ =
           proposer
               .propose(new IssuerCommand.Renew(), RequestContext.ofNode())
-              .thenAccept(
-                  proposal -> {
-                    if (proposal instanceof Proposal.Decided(_, IssuerOutcome.Leased _, _)) {
-                      renewedNanos = started;
-                    }
-                    renewing.set(false);
-                  });
+              .thenAccept(proposal -> {
+                if (proposal instanceof Proposal.Decided(_, IssuerOutcome.Leased _, _)) {
+                  renewedNanos = started;
+                }
+                renewing.set(false);
+              });
     }
   }
 

@@ -93,12 +93,11 @@ public final class KnownVoters implements AutoCloseable {
     cluster
         .members()
         .addresses()
-        .forEach(
-            (name, address) -> {
-              if (cluster.voters().contains(name) && !address.isEmpty()) {
-                all.add(new Voter(name, HostPort.parse(address)));
-              }
-            });
+        .forEach((name, address) -> {
+          if (cluster.voters().contains(name) && !address.isEmpty()) {
+            all.add(new Voter(name, HostPort.parse(address)));
+          }
+        });
     known = all.isEmpty() ? configured : List.copyOf(all);
   }
 
@@ -106,15 +105,14 @@ public final class KnownVoters implements AutoCloseable {
   <Q, A> CompletableFuture<A> call(Voter voter, PeerRpc<Q, A> rpc, Q request, long deadlineMillis) {
     return client
         .call(voter.name(), voter.address(), rpc, request, deadlineMillis)
-        .whenComplete(
-            (_, thrown) -> {
-              if (thrown == null) {
-                respondedNanos = ticker.nanos();
-              } else {
-                avoid(voter);
-                haltIfReplaced(thrown);
-              }
-            });
+        .whenComplete((_, thrown) -> {
+          if (thrown == null) {
+            respondedNanos = ticker.nanos();
+          } else {
+            avoid(voter);
+            haltIfReplaced(thrown);
+          }
+        });
   }
 
   /** Runs a {@linkplain CounterRounds round} through the current voter. */

@@ -42,11 +42,10 @@ final class LeaderPreference {
     }
     return probe
         .apply(leader)
-        .thenApply(
-            response ->
-                response.serving()
-                    && response.http() != null
-                    && leader.name().value().equals(response.leader()))
+        .thenApply(response ->
+            response.serving()
+                && response.http() != null
+                && leader.name().value().equals(response.leader()))
         .exceptionally(_ -> false);
   }
 

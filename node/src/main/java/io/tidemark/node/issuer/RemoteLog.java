@@ -103,21 +103,18 @@ public final class RemoteLog implements ReplicatedLog {
         new IssuerPropose.Request(processNonce, EntryEncoding.encode(entry), timeoutMillis);
     return voters
         .call(voter, PeerRpc.ISSUER_PROPOSE, request, timeoutMillis)
-        .handle(
-            (response, thrown) -> {
-              Submission submission =
-                  thrown == null
-                      ? response.toSubmission()
-                      : Propose.failed("voter " + voter.name(), thrown);
-              if (submission instanceof Submission.Committed committed) {
-                committed
-                    .replies()
-                    .forEach(reply -> state.observeTime(reply.replicatedTimeMillis()));
-              } else {
-                voters.avoid(voter);
-              }
-              return submission;
-            })
+        .handle((response, thrown) -> {
+          Submission submission =
+              thrown == null
+                  ? response.toSubmission()
+                  : Propose.failed("voter " + voter.name(), thrown);
+          if (submission instanceof Submission.Committed committed) {
+            committed.replies().forEach(reply -> state.observeTime(reply.replicatedTimeMillis()));
+          } else {
+            voters.avoid(voter);
+          }
+          return submission;
+        })
         .thenCompose(RemoteLog::paced);
   }
 
@@ -137,12 +134,11 @@ public final class RemoteLog implements ReplicatedLog {
 
   private CompletableFuture<ReadPoint> round() {
     return CompletableFuture.supplyAsync(this::poll, Thread::startVirtualThread)
-        .exceptionally(
-            thrown -> {
-              // An update may be half applied, so no later poll could vouch for the state.
-              faults.halt(new Fault(Fault.Cause.UNEXPECTED, "a poll could not be applied", thrown));
-              return new ReadPoint.Unreachable(thrown.toString());
-            });
+        .exceptionally(thrown -> {
+          // An update may be half applied, so no later poll could vouch for the state.
+          faults.halt(new Fault(Fault.Cause.UNEXPECTED, "a poll could not be applied", thrown));
+          return new ReadPoint.Unreachable(thrown.toString());
+        });
   }
 
   private ReadPoint poll() {
@@ -171,9 +167,8 @@ public final class RemoteLog implements ReplicatedLog {
             PeerRpc.ISSUER_POLL,
             request,
             withAccess ? ACCESS_POLL_MILLIS_MAX : POLL_MILLIS_MAX)
-        .exceptionally(
-            thrown ->
-                IssuerPoll.Response.of(IssuerPoll.Verdict.UNREACHABLE, Causes.message(thrown)))
+        .exceptionally(thrown ->
+            IssuerPoll.Response.of(IssuerPoll.Verdict.UNREACHABLE, Causes.message(thrown)))
         .join();
   }
 

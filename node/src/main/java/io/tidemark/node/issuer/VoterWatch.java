@@ -154,12 +154,11 @@ public final class VoterWatch implements Forwarding, Runnable {
     var _ =
         preference
             .shouldMoveTo(leader)
-            .thenAccept(
-                move -> {
-                  if (move) {
-                    voters.moveTo(leader);
-                  }
-                });
+            .thenAccept(move -> {
+              if (move) {
+                voters.moveTo(leader);
+              }
+            });
   }
 
   /** Resolves the address here, because the threads that forward requests must not block. */

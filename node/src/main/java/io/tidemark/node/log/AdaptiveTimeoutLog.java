@@ -51,11 +51,10 @@ public final class AdaptiveTimeoutLog implements LogWriter {
     long begunNanos = ticker.nanos();
     long begunIndex = appliedIndex.getAsLong();
     return log.submit(entry, Math.max(timeoutMillis, extendedMillis))
-        .thenApply(
-            submission -> {
-              adapt(submission, begunNanos, begunIndex);
-              return submission;
-            });
+        .thenApply(submission -> {
+          adapt(submission, begunNanos, begunIndex);
+          return submission;
+        });
   }
 
   @Override

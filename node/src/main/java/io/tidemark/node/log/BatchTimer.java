@@ -12,12 +12,11 @@ public interface BatchTimer {
       (millis, sent, task) -> {
         var _ =
             sent.completeOnTimeout(false, millis, TimeUnit.MILLISECONDS)
-                .thenAccept(
-                    inTime -> {
-                      if (!inTime) {
-                        Thread.startVirtualThread(task);
-                      }
-                    });
+                .thenAccept(inTime -> {
+                  if (!inTime) {
+                    Thread.startVirtualThread(task);
+                  }
+                });
       };
 
   /** Lets no batch wait. */

@@ -129,12 +129,11 @@ public final class ClientCommands {
       RequestContext context, Command command, ClusterState state, Function<View, T> query) {
     requireReady();
     Entry entry = proposer.entryOf(command, context);
-    return state.readLocal(
-        view -> {
-          ScratchTables scratch = new ScratchTables(view);
-          accepted(Trial.applyTo(scratch, entry));
-          return query.apply(scratch);
-        });
+    return state.readLocal(view -> {
+      ScratchTables scratch = new ScratchTables(view);
+      accepted(Trial.applyTo(scratch, entry));
+      return query.apply(scratch);
+    });
   }
 
   private static Outcome accepted(List<Reply> replies) {

@@ -14,10 +14,8 @@ public record DryRunService(ClusterState state) {
    */
   public <R> R run(RequestContext context, Function<RequestContext, R> change) {
     state.catchUp();
-    return state.gated(
-        () ->
-            change.apply(
-                new RequestContext(
-                    context.caller(), context.requestId(), true, context.running())));
+    return state.gated(() ->
+        change.apply(
+            new RequestContext(context.caller(), context.requestId(), true, context.running())));
   }
 }

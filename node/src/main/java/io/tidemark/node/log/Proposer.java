@@ -371,13 +371,12 @@ public final class Proposer {
     long sentNanos = ticker.nanos();
     var _ =
         submitted(batch, as, now)
-            .whenComplete(
-                (submission, thrown) -> {
-                  Submission result =
-                      thrown == null ? submission : new Submission.Unknown(thrown.toString());
-                  makeRoom(batch, result, load, millisSince(sentNanos));
-                  completeBatch(batch, as, now, result);
-                });
+            .whenComplete((submission, thrown) -> {
+              Submission result =
+                  thrown == null ? submission : new Submission.Unknown(thrown.toString());
+              makeRoom(batch, result, load, millisSince(sentNanos));
+              completeBatch(batch, as, now, result);
+            });
     batch.forEach(pending -> pending.sent.complete(true));
   }
 

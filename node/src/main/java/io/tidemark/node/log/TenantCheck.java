@@ -33,9 +33,8 @@ public final class TenantCheck {
   }
 
   private Optional<Identity> readIdentity() {
-    return state.readLocal(
-        view ->
-            Optional.ofNullable(TenantRecord.of(view, tenant))
-                .map(found -> new Identity(found.createdMillis(), found.predecessor())));
+    return state.readLocal(view ->
+        Optional.ofNullable(TenantRecord.of(view, tenant))
+            .map(found -> new Identity(found.createdMillis(), found.predecessor())));
   }
 }

@@ -201,18 +201,17 @@ public final class TenantShares {
     Count last = counts.get(countKey);
     if ((last == null || last.endNanos() - ticker.nanos() <= 0)
         && busy.compareAndSet(false, true)) {
-      counting.execute(
-          () -> {
-            try {
-              long begun = ticker.nanos();
-              long rows = count(share, tenant);
-              long ended = ticker.nanos();
-              long pause = Math.max(COUNTED_NANOS_MIN, (ended - begun) * PAUSES_PER_COUNT);
-              counts.put(countKey, new Count(rows, ended + pause));
-            } finally {
-              busy.set(false);
-            }
-          });
+      counting.execute(() -> {
+        try {
+          long begun = ticker.nanos();
+          long rows = count(share, tenant);
+          long ended = ticker.nanos();
+          long pause = Math.max(COUNTED_NANOS_MIN, (ended - begun) * PAUSES_PER_COUNT);
+          counts.put(countKey, new Count(rows, ended + pause));
+        } finally {
+          busy.set(false);
+        }
+      });
       last = counts.get(countKey);
     }
     return last == null ? 0 : last.rows();

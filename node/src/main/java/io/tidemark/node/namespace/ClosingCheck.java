@@ -99,9 +99,8 @@ record ClosingCheck(ClusterState state, JobThread scans) {
                     Objects.requireNonNull(
                         view.table(TransactionRecord.TABLE).get(deadline.transaction()));
                 if (open.items().stream()
-                    .anyMatch(
-                        item ->
-                            item.namespace().equals(key.name()) && isCovered(rule, open, item))) {
+                    .anyMatch(item ->
+                        item.namespace().equals(key.name()) && isCovered(rule, open, item))) {
                   found.add(open);
                 }
               }
@@ -121,10 +120,9 @@ record ClosingCheck(ClusterState state, JobThread scans) {
   private static String describe(Caller caller, List<TransactionRecord> stranded) {
     List<String> ids =
         stranded.stream()
-            .filter(
-                open ->
-                    open.items().stream()
-                        .allMatch(item -> caller.may(Permission.READ, item.namespace())))
+            .filter(open ->
+                open.items().stream()
+                    .allMatch(item -> caller.may(Permission.READ, item.namespace())))
             .map(TransactionRecord::id)
             .sorted()
             .limit(NAMED_MAX)

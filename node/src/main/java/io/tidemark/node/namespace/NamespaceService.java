@@ -196,10 +196,9 @@ public final class NamespaceService {
             && request.source() instanceof IssueRequest.Source.OfNamespace(NamespaceName name)
         ? state
             .ungated()
-            .readLocal(
-                view ->
-                    outlook.explained(
-                        view, StoredNamespaces.find(view, request.tenant(), name), problem))
+            .readLocal(view ->
+                outlook.explained(
+                    view, StoredNamespaces.find(view, request.tenant(), name), problem))
         : problem;
   }
 
@@ -239,18 +238,16 @@ public final class NamespaceService {
       closings.require(context, name, ClosingCheck.inZone(rule.get()), wall.millis());
     }
     TenantId tenant = context.tenant();
-    return state.read(
-        view -> {
-          NamespaceRecord stored = StoredNamespaces.find(view, tenant, name);
-          NamespaceRule by =
-              rule.orElseGet(() -> StoredNamespaces.require(view, tenant, name).rule());
-          return outlook.preview(
-              view,
-              new SequenceForecast.PreviewRequest(
-                  new NamespaceKey(tenant, name), by, neverIssued, series, date),
-              stored,
-              warnings(view, context, name, by));
-        });
+    return state.read(view -> {
+      NamespaceRecord stored = StoredNamespaces.find(view, tenant, name);
+      NamespaceRule by = rule.orElseGet(() -> StoredNamespaces.require(view, tenant, name).rule());
+      return outlook.preview(
+          view,
+          new SequenceForecast.PreviewRequest(
+              new NamespaceKey(tenant, name), by, neverIssued, series, date),
+          stored,
+          warnings(view, context, name, by));
+    });
   }
 
   /** Returns a namespace that is not deleted. */
@@ -263,11 +260,10 @@ public final class NamespaceService {
   /** Returns the tombstone of a deleted namespace. The read is linearizable. */
   public Optional<Listed> findDeleted(RequestContext context, NamespaceName name) {
     NamespaceKey key = new NamespaceKey(context.tenant(), name);
-    return state.read(
-        view ->
-            Optional.ofNullable(view.table(NamespaceRecord.TABLE).get(key))
-                .filter(NamespaceRecord::deleted)
-                .map(tombstone -> outlook.listed(view, tombstone)));
+    return state.read(view ->
+        Optional.ofNullable(view.table(NamespaceRecord.TABLE).get(key))
+            .filter(NamespaceRecord::deleted)
+            .map(tombstone -> outlook.listed(view, tombstone)));
   }
 
   /**
@@ -297,11 +293,10 @@ public final class NamespaceService {
                 .readLocal(view -> page(view, context.caller(), size, last, part, namesMax));
     return state
         .during(context)
-        .gated(
-            () ->
-                read.apply(part.isEmpty() ? Long.MAX_VALUE : QUICK_SEARCH_NAMES_MAX)
-                    .orElseGet(
-                        () -> scans.run(context, () -> read.apply(Long.MAX_VALUE).orElseThrow())));
+        .gated(() ->
+            read.apply(part.isEmpty() ? Long.MAX_VALUE : QUICK_SEARCH_NAMES_MAX)
+                .orElseGet(
+                    () -> scans.run(context, () -> read.apply(Long.MAX_VALUE).orElseThrow())));
   }
 
   /** Returns a page, or nothing if that takes more than {@code namesMax} names. */

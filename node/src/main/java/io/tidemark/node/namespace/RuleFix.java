@@ -125,16 +125,14 @@ public record RuleFix(String advice, List<String> fields) {
 
   private static String withCalendarYear(String template) {
     return DATE.matcher(template)
-        .replaceAll(
-            date ->
-                Matcher.quoteReplacement(
-                    QUOTED_OR_WEEK_YEAR
-                        .matcher(date.group())
-                        .replaceAll(
-                            part ->
-                                part.group().startsWith("Y")
-                                    ? part.group().toLowerCase(Locale.ROOT)
-                                    : "$0")));
+        .replaceAll(date ->
+            Matcher.quoteReplacement(
+                QUOTED_OR_WEEK_YEAR
+                    .matcher(date.group())
+                    .replaceAll(part ->
+                        part.group().startsWith("Y")
+                            ? part.group().toLowerCase(Locale.ROOT)
+                            : "$0")));
   }
 
   private static boolean mayChangeTemplate(View view, NamespaceRecord stored) {

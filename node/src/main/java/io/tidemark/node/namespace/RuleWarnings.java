@@ -131,12 +131,11 @@ final class RuleWarnings {
   private static Optional<String> weekYear(
       View view, @Nullable NamespaceRecord stored, SequenceRule rule) {
     return RuleFix.ofWeekYear(view, stored, rule)
-        .map(
-            fix ->
-                "YYYY and YY are the year of the ISO week, so IDs from around 1 January can show"
-                    + " the wrong year; "
-                    + fix.advice()
-                    + (fix.fields().isEmpty() ? "" : ": " + fix.arguments()));
+        .map(fix ->
+            "YYYY and YY are the year of the ISO week, so IDs from around 1 January can show"
+                + " the wrong year; "
+                + fix.advice()
+                + (fix.fields().isEmpty() ? "" : ": " + fix.arguments()));
   }
 
   /** Returns a warning if the rule ends below a counter of the current period. */

@@ -285,15 +285,14 @@ public final class SequenceForecast {
             ? Lines.firstValue(view, namespace, span.get().label(), span.get().proposed())
             : line.highWaterMark();
     return explainSkipped(view, rule, namespace, line, mark)
-        .map(
-            why ->
-                new Problem(
-                    ended.code(),
-                    ended.detail() + "; " + why,
-                    ended.effect(),
-                    ended.retryable(),
-                    ended.retryAfterSeconds(),
-                    ended.faults()))
+        .map(why ->
+            new Problem(
+                ended.code(),
+                ended.detail() + "; " + why,
+                ended.effect(),
+                ended.retryable(),
+                ended.retryAfterSeconds(),
+                ended.faults()))
         .orElse(ended);
   }
 

@@ -88,17 +88,16 @@ public final class ClusterStatusService {
     long now = view.cluster().replicatedTimeMillis();
     List<IssuerStatus> issuers = new ArrayList<>();
     IssuerRecord.live(view)
-        .forEach(
-            (number, issuer) ->
-                issuers.add(
-                    new IssuerStatus(
-                        issuer.name(),
-                        number,
-                        issuer.httpAddress(),
-                        issuer.zone(),
-                        issuer.version(),
-                        issuer.registeredMillis(),
-                        now + issuer.leaseLeftMillis(view))));
+        .forEach((number, issuer) ->
+            issuers.add(
+                new IssuerStatus(
+                    issuer.name(),
+                    number,
+                    issuer.httpAddress(),
+                    issuer.zone(),
+                    issuer.version(),
+                    issuer.registeredMillis(),
+                    now + issuer.leaseLeftMillis(view))));
     return issuers;
   }
 

@@ -167,12 +167,11 @@ public final class DrainService implements DrainControl {
     }
     return replaced
         .orTimeout(HAND_OVER_MILLIS_MAX, TimeUnit.MILLISECONDS)
-        .handle(
-            (_, timeout) ->
-                timeout == null
-                    ? ""
-                    : "it is still the leader, until another voter can take over (see: tidemark"
-                        + " cluster findings)")
+        .handle((_, timeout) ->
+            timeout == null
+                ? ""
+                : "it is still the leader, until another voter can take over (see: tidemark"
+                    + " cluster findings)")
         .join();
   }
 

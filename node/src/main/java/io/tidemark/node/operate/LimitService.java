@@ -51,12 +51,9 @@ public final class LimitService {
         Schema.CURRENT.tables().stream()
             .<TableId<?, ?>>map(TableEncoding::id)
             .filter(table -> TableLimits.isCapped(table) && !ADJUSTABLE.contains(table))
-            .map(
-                table ->
-                    new TableUse(
-                        table.name(),
-                        TableLimits.used(view, table),
-                        TableLimits.limit(view, table)))
+            .map(table ->
+                new TableUse(
+                    table.name(), TableLimits.used(view, table), TableLimits.limit(view, table)))
             .toList());
   }
 

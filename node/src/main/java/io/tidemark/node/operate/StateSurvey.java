@@ -165,25 +165,23 @@ public final class StateSurvey {
         .limit(ROWS_PER_READ)
         .filter(row -> !row.deleted())
         .map(row -> forecast.listed(view, row, FORECAST_SHARE))
-        .forEach(
-            listed -> {
-              riskOf(view, listed, now).ifPresent(risks::add);
-              retentionRiskOf(listed).ifPresent(risks::add);
-              weekYearRiskOf(view, listed.namespace()).ifPresent(risks::add);
-            });
+        .forEach(listed -> {
+          riskOf(view, listed, now).ifPresent(risks::add);
+          retentionRiskOf(listed).ifPresent(risks::add);
+          weekYearRiskOf(view, listed.namespace()).ifPresent(risks::add);
+        });
     return rows.size() > ROWS_PER_READ ? Optional.of(rows.getLast().key()) : Optional.empty();
   }
 
   private static Optional<Risk> retentionRiskOf(NamespaceService.Listed listed) {
     return listed
         .pendingRetention()
-        .map(
-            pending ->
-                new Risk(
-                    listed.namespace().key(),
-                    Cause.RETENTION_SHORTENS,
-                    Optional.of(pending.until()),
-                    Optional.of(RuleFix.ofRetention(pending))));
+        .map(pending ->
+            new Risk(
+                listed.namespace().key(),
+                Cause.RETENTION_SHORTENS,
+                Optional.of(pending.until()),
+                Optional.of(RuleFix.ofRetention(pending))));
   }
 
   private static Optional<Risk> weekYearRiskOf(View view, NamespaceRecord namespace) {

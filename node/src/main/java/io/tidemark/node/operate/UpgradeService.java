@@ -126,14 +126,13 @@ public final class UpgradeService {
     List<IssuerRecord> outdated = OutdatedIssuers.in(view);
     return outdated.stream()
         .findFirst()
-        .map(
-            first ->
-                "issuer %s runs version %s, so upgrade or stop it%s (a killed issuer counts for up to %d s)"
-                    .formatted(
-                        first.name(),
-                        first.version(),
-                        outdated.size() == 1 ? "" : " and %d more".formatted(outdated.size() - 1),
-                        IssuerRecord.LEASE_MILLIS / 1_000));
+        .map(first ->
+            "issuer %s runs version %s, so upgrade or stop it%s (a killed issuer counts for up to %d s)"
+                .formatted(
+                    first.name(),
+                    first.version(),
+                    outdated.size() == 1 ? "" : " and %d more".formatted(outdated.size() - 1),
+                    IssuerRecord.LEASE_MILLIS / 1_000));
   }
 
   /**

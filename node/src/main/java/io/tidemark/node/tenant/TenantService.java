@@ -118,16 +118,15 @@ public final class TenantService {
 
   /** Returns the first of a tenant's deleted namespaces, whose rules bring their documents back. */
   public List<NamespaceRecord> tombstones(TenantId name) {
-    return state.read(
-        view -> {
-          List<NamespaceRecord> found = new ArrayList<>();
-          NamespaceRecord.scanTenant(
-              view,
-              name,
-              (_, namespace) ->
-                  !namespace.deleted() || (found.add(namespace) && found.size() < TOMBSTONES_MAX));
-          return found;
-        });
+    return state.read(view -> {
+      List<NamespaceRecord> found = new ArrayList<>();
+      NamespaceRecord.scanTenant(
+          view,
+          name,
+          (_, namespace) ->
+              !namespace.deleted() || (found.add(namespace) && found.size() < TOMBSTONES_MAX));
+      return found;
+    });
   }
 
   /** Returns the usage of the caller's tenant, or of any if it audits the cluster. */
@@ -144,11 +143,10 @@ public final class TenantService {
     requireAllTenants(caller);
     TenantQuery query =
         new TenantQuery(EnumSet.range(TenantState.ACTIVE, TenantState.DELETED), "", after, limit);
-    return state.read(
-        view ->
-            query.run(view).stream()
-                .map(tenant -> new Usage(tenant, DailyUsage.of(view, tenant.name())))
-                .toList());
+    return state.read(view ->
+        query.run(view).stream()
+            .map(tenant -> new Usage(tenant, DailyUsage.of(view, tenant.name())))
+            .toList());
   }
 
   /** Returns a check for a request that may outlast its tenant. */

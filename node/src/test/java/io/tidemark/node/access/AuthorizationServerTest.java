@@ -46,21 +46,20 @@ final class AuthorizationServerTest {
           cluster.node.ticker);
 
   private void trust(JsonNode discovery) {
-    assertDoesNotThrow(
-        () ->
-            service.put(
-                cluster.rootContext(),
-                new TokenIssuerName("corp"),
-                new TokenIssuer(
-                    discovery.path("issuer").asString(),
-                    "shop",
-                    List.of("RS256"),
-                    List.of("shop"),
-                    discovery.path("jwks_uri").asString(),
-                    new Grants(List.of(new Grant(Role.ISSUER))),
-                    RequiredClaims.NONE),
-                "",
-                TokenIssuerService.Omitted.NONE));
+    assertDoesNotThrow(() ->
+        service.put(
+            cluster.rootContext(),
+            new TokenIssuerName("corp"),
+            new TokenIssuer(
+                discovery.path("issuer").asString(),
+                "shop",
+                List.of("RS256"),
+                List.of("shop"),
+                discovery.path("jwks_uri").asString(),
+                new Grants(List.of(new Grant(Role.ISSUER))),
+                RequiredClaims.NONE),
+            "",
+            TokenIssuerService.Omitted.NONE));
   }
 
   /**

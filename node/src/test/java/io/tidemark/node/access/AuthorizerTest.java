@@ -94,11 +94,10 @@ final class AuthorizerTest {
   @Test
   void aKeyJustCreatedOnAnotherNodeCostsOneLinearizableRead() {
     ApiKeyText key = state.generateKey();
-    state.commit(
-        () -> {
-          state.put(FakeAccessState.record(key, TenantId.DEFAULT, ISSUER, 0, List.of()));
-          authorizer.renew();
-        });
+    state.commit(() -> {
+      state.put(FakeAccessState.record(key, TenantId.DEFAULT, ISSUER, 0, List.of()));
+      authorizer.renew();
+    });
     assertNull(authorizer.authenticateCached(present(key)));
     assertNull(refusal(identified(key)));
     assertNull(refusal(known(key)));
@@ -142,13 +141,12 @@ final class AuthorizerTest {
             "not a signed JWT",
             "",
             "neither a token nor a Tidemark API key");
-    faults.forEach(
-        (text, fault) -> {
-          Caller caller = authorizer.authenticateCached(present(text, "10.1.2.3"));
-          assertNotNull(caller, text);
-          assertEquals(Problem.Code.CREDENTIALS_INVALID, refusal(caller));
-          assertTrue(caller.fault().contains(fault), caller.fault());
-        });
+    faults.forEach((text, fault) -> {
+      Caller caller = authorizer.authenticateCached(present(text, "10.1.2.3"));
+      assertNotNull(caller, text);
+      assertEquals(Problem.Code.CREDENTIALS_INVALID, refusal(caller));
+      assertTrue(caller.fault().contains(fault), caller.fault());
+    });
     assertEquals(0, state.linearizableReads);
   }
 

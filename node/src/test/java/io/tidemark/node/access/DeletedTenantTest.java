@@ -183,9 +183,8 @@ final class DeletedTenantTest {
             cluster.commands(), cluster.node.state, (_, _, _) -> "", this::reuseNameAndReadClock);
 
     Problem refusal =
-        problemOf(
-            () ->
-                events.after(former, Optional.empty(), EventFilter.ALL, 10, Duration.ofMinutes(1)));
+        problemOf(() ->
+            events.after(former, Optional.empty(), EventFilter.ALL, 10, Duration.ofMinutes(1)));
 
     assertEquals(Problem.Code.TENANT_NOT_FOUND, refusal.code());
   }
@@ -267,11 +266,10 @@ final class DeletedTenantTest {
   }
 
   private long removalEvents() {
-    return cluster.state.read(
-        view -> {
-          List<String> lines = new ArrayList<>();
-          view.table(EventRecord.TABLE).scanAll((_, event) -> lines.add(event.line()));
-          return lines.stream().filter(line -> line.contains("token_issuer.deleted")).count();
-        });
+    return cluster.state.read(view -> {
+      List<String> lines = new ArrayList<>();
+      view.table(EventRecord.TABLE).scanAll((_, event) -> lines.add(event.line()));
+      return lines.stream().filter(line -> line.contains("token_issuer.deleted")).count();
+    });
   }
 }

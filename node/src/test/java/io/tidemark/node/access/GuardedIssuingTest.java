@@ -190,11 +190,10 @@ final class GuardedIssuingTest {
     assertEquals(Problem.Code.NO_QUORUM, code(issue(request)));
 
     state.reachable = true;
-    state.commit(
-        () -> {
-          state.remove(key);
-          authorizer.renew();
-        });
+    state.commit(() -> {
+      state.remove(key);
+      authorizer.renew();
+    });
     assertEquals(Problem.Code.NO_QUORUM, code(issue(request)));
     assertEquals(
         Problem.Code.CREDENTIALS_INVALID,

@@ -149,19 +149,18 @@ final class NamespaceGuardTest {
     operations.put("getCompensation", () -> compensations.get(context, step));
     operations.put("list", () -> transactions.list(context, null, REFUNDS, 1, Optional.empty()));
     List<String> allowed = new ArrayList<>();
-    operations.forEach(
-        (name, operation) -> {
-          int submitted = node.log.submitted().size();
-          try {
-            operation.run();
-            allowed.add(name);
-          } catch (ProblemException e) {
-            assertEquals(Problem.Code.NOT_ALLOWED, e.problem().code(), name + ": " + e.problem());
-          }
-          if (node.log.submitted().size() > submitted) {
-            executed.add(name);
-          }
-        });
+    operations.forEach((name, operation) -> {
+      int submitted = node.log.submitted().size();
+      try {
+        operation.run();
+        allowed.add(name);
+      } catch (ProblemException e) {
+        assertEquals(Problem.Code.NOT_ALLOWED, e.problem().code(), name + ": " + e.problem());
+      }
+      if (node.log.submitted().size() > submitted) {
+        executed.add(name);
+      }
+    });
     return allowed;
   }
 
@@ -259,13 +258,11 @@ final class NamespaceGuardTest {
   /** Only the first read times out, which is the guard's. The service could read and write. */
   private void assertFailsClosed(Runnable operation) {
     ReadPoint reached = node.log.readPoint(0).join();
-    node.log.reads(
-        () -> {
-          node.log.reads(() -> reached);
-          node.ticker.advanceMillis(
-              node.leaderTracker.millisUntil(node.leaderTracker.deadlineNanos()));
-          return new ReadPoint.Unreachable("the lookup timed out");
-        });
+    node.log.reads(() -> {
+      node.log.reads(() -> reached);
+      node.ticker.advanceMillis(node.leaderTracker.millisUntil(node.leaderTracker.deadlineNanos()));
+      return new ReadPoint.Unreachable("the lookup timed out");
+    });
     int submitted = node.log.submitted().size();
     Problem problem = problemOf(operation::run);
     assertEquals(Problem.Code.NO_QUORUM, problem.code());

@@ -133,9 +133,8 @@ final class RoundTripsTest {
         new DestinationRecord("https://a.example/", WebhookSecret.of(new byte[24]), null, 0, 0);
     for (FakeLog each : List.of(log, copy)) {
       each.store()
-          .writeOnly(
-              tables ->
-                  tables.table(DestinationRecord.TABLE).put(TestingNode.key("shop"), destination));
+          .writeOnly(tables ->
+              tables.table(DestinationRecord.TABLE).put(TestingNode.key("shop"), destination));
     }
     for (NamespaceName name : List.of(INVOICES, CREDITS)) {
       node.put(name.value(), RULE);

@@ -82,15 +82,13 @@ final class TokenCluster {
             tenant -> (min, wanted) -> new DailyQuota.Share(0, wanted),
             node.ticker,
             node.clock);
-    node.log.onApplied(
-        (entry, replies) -> {
-          if (replies.stream()
-              .anyMatch(
-                  reply ->
-                      reply.outcome() instanceof AccessOutcome o && o.affectsAuthorization())) {
-            made.renew();
-          }
-        });
+    node.log.onApplied((entry, replies) -> {
+      if (replies.stream()
+          .anyMatch(
+              reply -> reply.outcome() instanceof AccessOutcome o && o.affectsAuthorization())) {
+        made.renew();
+      }
+    });
     return made;
   }
 

@@ -111,10 +111,9 @@ final class TokensTest {
         problemOf(() -> cluster.service.create(present(token), Duration.ofHours(1))).code());
     assertEquals(
         Problem.Code.CREDENTIALS_INVALID,
-        problemOf(
-                () ->
-                    cluster.service.create(
-                        present(cluster.generateKey().reveal()), Duration.ofHours(1)))
+        problemOf(() ->
+                cluster.service.create(
+                    present(cluster.generateKey().reveal()), Duration.ofHours(1)))
             .code());
   }
 

@@ -52,11 +52,10 @@ final class ConfigurationDocumentTest {
     }
     String page =
         ROW.matcher(withMissingRows(Files.readString(DOCUMENT)))
-            .replaceAll(
-                row -> {
-                  String cells = requireNonNull(generated.get(row.group(1)), row.group(1));
-                  return Matcher.quoteReplacement(cells + row.group(2));
-                });
+            .replaceAll(row -> {
+              String cells = requireNonNull(generated.get(row.group(1)), row.group(1));
+              return Matcher.quoteReplacement(cells + row.group(2));
+            });
     if (Boolean.getBoolean("golden.write")) {
       Files.writeString(DOCUMENT, page);
     }

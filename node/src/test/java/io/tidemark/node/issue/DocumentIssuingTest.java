@@ -108,11 +108,10 @@ final class DocumentIssuingTest {
     node.put("n", GAPLESS.withTemplate("{seq:6}", Reset.NONE, "UTC"));
     issuing.open(new IdGenerators(node.context, _ -> outdated, TestingClock.START_MILLIS));
     node.log.next(FakeLog.Fate.LOSE_ENTRY);
-    node.log.reads(
-        () -> {
-          node.ticker.advanceMillis(node.limits.get(Limit.CHANGE_MILLIS_MAX));
-          return new ReplicatedLog.ReadPoint.Unreachable("no quorum");
-        });
+    node.log.reads(() -> {
+      node.ticker.advanceMillis(node.limits.get(Limit.CHANGE_MILLIS_MAX));
+      return new ReplicatedLog.ReadPoint.Unreachable("no quorum");
+    });
 
     assertEquals(Problem.Effect.UNKNOWN, problem(dated("a", TODAY)).effect());
   }
@@ -235,10 +234,8 @@ final class DocumentIssuingTest {
     String other = open(new Name.Generated()).id();
     assertEquals(
         TransactionState.VOIDED,
-        get(later(
-                () ->
-                    transactions.voidTransaction(
-                        CONTEXT, other, "declined", TransactionAttempts.NONE)))
+        get(later(() ->
+            transactions.voidTransaction(CONTEXT, other, "declined", TransactionAttempts.NONE)))
             .state());
   }
 

@@ -266,11 +266,10 @@ final class IdGeneratorsTest {
         TestingNode.later(() -> slow.ofNamespace(key("orders")));
     reading.await();
     CompletableFuture<Boolean> changed =
-        TestingNode.later(
-            () -> {
-              slow.ruleChanged(key("orders"), 2);
-              return true;
-            });
+        TestingNode.later(() -> {
+          slow.ruleChanged(key("orders"), 2);
+          return true;
+        });
     goOn.countDown();
     assertTrue(TestingNode.get(changed));
     IdGenerator generator = TestingNode.get(created);
@@ -325,11 +324,10 @@ final class IdGeneratorsTest {
     node.put("tokens", NamespaceRule.of(Kind.UUID4));
     IdGenerator before = of("tokens");
     node.ticker.advanceMillis(2 * node.limits.get(Limit.HOLD_MILLIS_MAX));
-    node.log.reads(
-        () -> {
-          generators.ruleChanged(key("tokens"), 2);
-          return new ReplicatedLog.ReadPoint.Reached(new LogPosition(1, 9));
-        });
+    node.log.reads(() -> {
+      generators.ruleChanged(key("tokens"), 2);
+      return new ReplicatedLog.ReadPoint.Reached(new LogPosition(1, 9));
+    });
     assertNull(before.tryIssue(1));
     assertEquals(Problem.Code.RANGE_EXHAUSTED, problem(node.issue(before, 1)).code());
     assertTrue(before.isDropped());
@@ -388,11 +386,10 @@ final class IdGeneratorsTest {
         TestingNode.later(() -> late.ofNamespace(key("orders")));
     reading.await();
     CompletableFuture<Boolean> dropped =
-        TestingNode.later(
-            () -> {
-              late.drop();
-              return true;
-            });
+        TestingNode.later(() -> {
+          late.drop();
+          return true;
+        });
     await().until(late::isDropped);
     goOn.countDown();
     assertNull(TestingNode.get(created));

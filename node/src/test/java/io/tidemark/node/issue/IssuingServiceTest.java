@@ -126,11 +126,10 @@ final class IssuingServiceTest {
   }
 
   private void readsCatchUp(String name) {
-    node.log.reads(
-        () -> {
-          catchUp(name);
-          return new ReadPoint.Reached(new LogPosition(1, 1));
-        });
+    node.log.reads(() -> {
+      catchUp(name);
+      return new ReadPoint.Reached(new LogPosition(1, 1));
+    });
   }
 
   @Test
@@ -220,11 +219,10 @@ final class IssuingServiceTest {
   @Test
   void withoutAQuorumAnUnknownNamespaceIsUnavailable() {
     service.open(generators);
-    node.log.reads(
-        () -> {
-          node.ticker.advanceMillis(500);
-          return new ReadPoint.Unreachable("no majority");
-        });
+    node.log.reads(() -> {
+      node.ticker.advanceMillis(500);
+      return new ReadPoint.Unreachable("no majority");
+    });
     Problem problem = problem(issue(of("nobody")));
     assertEquals(Problem.Code.NO_QUORUM, problem.code());
     assertTrue(problem.retryable());
@@ -417,11 +415,10 @@ final class IssuingServiceTest {
     putMonotonic();
     catchUp("orders");
     int before = node.log.submitted().size();
-    node.log.always(
-        () -> {
-          node.ticker.advanceMillis(node.limits.get(Limit.CHANGE_MILLIS_MAX));
-          return Fate.LOSE_REPLY;
-        });
+    node.log.always(() -> {
+      node.ticker.advanceMillis(node.limits.get(Limit.CHANGE_MILLIS_MAX));
+      return Fate.LOSE_REPLY;
+    });
 
     Problem problem = problem(issue(of("orders").withIdempotency(new Idempotency.ByKey("a"))));
 

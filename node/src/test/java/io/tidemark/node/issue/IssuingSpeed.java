@@ -101,10 +101,8 @@ final class IssuingSpeed {
     for (int round = 1; round <= ROUNDS; round++) {
       List<CompletableFuture<Cost>> runs =
           IntStream.range(0, threads)
-              .mapToObj(
-                  i ->
-                      CompletableFuture.supplyAsync(
-                          () -> run(generator), Thread.ofPlatform()::start))
+              .mapToObj(i ->
+                  CompletableFuture.supplyAsync(() -> run(generator), Thread.ofPlatform()::start))
               .toList();
       Cost total = new Cost(0, 0, 0);
       for (CompletableFuture<Cost> run : runs) {

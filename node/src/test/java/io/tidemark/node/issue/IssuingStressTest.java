@@ -166,15 +166,12 @@ final class IssuingStressTest {
 
   private IdGenerators generatorsOf(TestingNode node) {
     IdGenerators generators = new IdGenerators(node.context, node::live, TestingClock.START_MILLIS);
-    node.log.onApplied(
-        (entry, replies) ->
-            replies.forEach(
-                reply -> {
-                  if (reply.outcome()
-                      instanceof NamespaceOutcome.NamespacePut(NamespaceRecord put, _)) {
-                    generators.ruleChanged(put.key(), put.generation());
-                  }
-                }));
+    node.log.onApplied((entry, replies) ->
+        replies.forEach(reply -> {
+          if (reply.outcome() instanceof NamespaceOutcome.NamespacePut(NamespaceRecord put, _)) {
+            generators.ruleChanged(put.key(), put.generation());
+          }
+        }));
     return generators;
   }
 

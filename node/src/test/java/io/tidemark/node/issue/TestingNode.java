@@ -256,11 +256,10 @@ public final class TestingNode {
   public @Nullable NamespaceRecord live(NamespaceKey key) {
     List<NamespaceRecord> found = new ArrayList<>();
     log.store()
-        .read(
-            view -> {
-              NamespaceRecord stored = view.table(NamespaceRecord.TABLE).get(key);
-              return stored != null && !stored.deleted() && found.add(stored);
-            });
+        .read(view -> {
+          NamespaceRecord stored = view.table(NamespaceRecord.TABLE).get(key);
+          return stored != null && !stored.deleted() && found.add(stored);
+        });
     return found.isEmpty() ? null : found.getFirst();
   }
 
@@ -310,14 +309,13 @@ public final class TestingNode {
     CompletableFuture<T> result = new CompletableFuture<>();
     var _ =
         Thread.ofVirtual()
-            .start(
-                () -> {
-                  try {
-                    result.complete(task.get());
-                  } catch (RuntimeException | AssertionError e) {
-                    result.completeExceptionally(e);
-                  }
-                });
+            .start(() -> {
+              try {
+                result.complete(task.get());
+              } catch (RuntimeException | AssertionError e) {
+                result.completeExceptionally(e);
+              }
+            });
     return result;
   }
 

@@ -125,11 +125,10 @@ final class AdaptiveTimeoutLogTest {
   private void submitForever(LogWriter log) {
     var _ =
         log.submit(ENTRY, TIMEOUT_MILLIS)
-            .thenAccept(
-                submission -> {
-                  replies += submission.equals(COMMITTED) ? 1 : 0;
-                  submitForever(log);
-                });
+            .thenAccept(submission -> {
+              replies += submission.equals(COMMITTED) ? 1 : 0;
+              submitForever(log);
+            });
   }
 
   /** An entry that has timed out stays in the log, and still takes its turn. */

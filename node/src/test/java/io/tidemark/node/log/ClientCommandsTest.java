@@ -57,12 +57,11 @@ final class ClientCommandsTest {
   private void loseAllMarks() {
     node.log
         .store()
-        .writeOnly(
-            tables -> {
-              List<LineKey> keys = new ArrayList<>();
-              tables.table(LineRecord.TABLE).scanAll((key, _) -> keys.add(key));
-              keys.forEach(tables.table(LineRecord.TABLE)::delete);
-            });
+        .writeOnly(tables -> {
+          List<LineKey> keys = new ArrayList<>();
+          tables.table(LineRecord.TABLE).scanAll((key, _) -> keys.add(key));
+          keys.forEach(tables.table(LineRecord.TABLE)::delete);
+        });
   }
 
   @Test
@@ -91,10 +90,9 @@ final class ClientCommandsTest {
     node.log.next(FakeLog.Fate.HOLD);
 
     Problem problem =
-        TestingNode.problemOf(
-            () ->
-                timed.untilDecided(
-                    RequestContext.ofNode(), new IncarnationCommand.ReportClock(), Outcome.class));
+        TestingNode.problemOf(() ->
+            timed.untilDecided(
+                RequestContext.ofNode(), new IncarnationCommand.ReportClock(), Outcome.class));
 
     assertEquals(
         Problem.unknown(
@@ -115,11 +113,10 @@ final class ClientCommandsTest {
     ClientCommands timed = new ClientCommands(node.proposer, trackerWithTimeout(10));
     var requester = new CompletableFuture<Thread>();
     var queued =
-        TestingNode.later(
-            () -> {
-              requester.complete(Thread.currentThread());
-              return timed.untilDecided(context, report, Outcome.class);
-            });
+        TestingNode.later(() -> {
+          requester.complete(Thread.currentThread());
+          return timed.untilDecided(context, report, Outcome.class);
+        });
     Thread thread = TestingNode.get(requester);
     await().until(() -> queued.isDone() || thread.getState() == Thread.State.WAITING);
 

@@ -66,11 +66,10 @@ final class ClusterStateTest {
         problemOf(this::requireRegister));
 
     ReplicatedLog.ReadPoint reached = node.log.readPoint(1).join();
-    node.log.reads(
-        () -> {
-          node.setFeatureLevel(FeatureLevel.REGISTER);
-          return reached;
-        });
+    node.log.reads(() -> {
+      node.setFeatureLevel(FeatureLevel.REGISTER);
+      return reached;
+    });
     assertDoesNotThrow(this::requireRegister);
   }
 }

@@ -90,13 +90,9 @@ final class FairnessTest {
           new Submission.Committed(
               new LogPosition(1, 1),
               entry.envelopes().stream()
-                  .map(
-                      e ->
-                          new Reply(
-                              e.incarnation(),
-                              e.nonce(),
-                              0,
-                              new IncarnationOutcome.ClockReported()))
+                  .map(e ->
+                      new Reply(
+                          e.incarnation(), e.nonce(), 0, new IncarnationOutcome.ClockReported()))
                   .toList()));
     }
   }
@@ -336,11 +332,10 @@ final class FairnessTest {
     private void callBusily(Proposer node, Command command) {
       var _ =
           node.propose(command, BUSY)
-              .thenRun(
-                  () -> {
-                    done += micros > WARM_UP_MICROS ? 1 : 0;
-                    callBusily(node, command);
-                  });
+              .thenRun(() -> {
+                done += micros > WARM_UP_MICROS ? 1 : 0;
+                callBusily(node, command);
+              });
     }
 
     private void callQuietly(Proposer node) {
@@ -348,11 +343,10 @@ final class FairnessTest {
       int doneBefore = done;
       var _ =
           node.propose(PLAIN, QUIET)
-              .thenRun(
-                  () -> {
-                    quietMillis.add((micros - begun) / 1_000);
-                    commandsAhead.add(done - doneBefore);
-                  });
+              .thenRun(() -> {
+                quietMillis.add((micros - begun) / 1_000);
+                commandsAhead.add(done - doneBefore);
+              });
       events.add(new Event(micros + 53_000, () -> callQuietly(node)));
     }
 

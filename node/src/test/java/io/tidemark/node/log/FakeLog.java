@@ -72,10 +72,9 @@ public final class FakeLog implements ReplicatedLog {
       Set<NodeName> listeners = new TreeSet<>(members);
       listeners.removeAll(voters);
 
-      store.writeOnly(
-          tables ->
-              ReplicatedState.changeMembers(
-                  tables, new LogPosition(1, index++), Membership.of(voters, listeners, Map.of())));
+      store.writeOnly(tables ->
+          ReplicatedState.changeMembers(
+              tables, new LogPosition(1, index++), Membership.of(voters, listeners, Map.of())));
     }
 
     synchronized Submission.Committed commit(Entry entry) {

@@ -403,10 +403,9 @@ final class ProposerTest {
   @Test
   void aLogThatThrowsDoesNotBlockLaterCommands() {
     register("p");
-    log.always(
-        () -> {
-          throw new AssertionError("log failure");
-        });
+    log.always(() -> {
+      throw new AssertionError("log failure");
+    });
     for (int i = 0; i <= LIMITS.getInt(Limit.ENTRIES_IN_FLIGHT_MAX); i++) {
       assertInstanceOf(
           Proposal.Unknown.class, proposer.propose(CLOCK, RequestContext.ofNode()).getNow(null));

@@ -67,14 +67,12 @@ final class ReadGateTest {
   void anEntryThatIsAppliedDuringTheReadIsAwaitedToo() {
     assertEquals(1, entriesOfARead());
     Problem problem =
-        problemOf(
-            () ->
-                state.gated(
-                    () -> {
-                      commitElsewhere(new IncarnationCommand.ReportClock());
-                      node.log.loseArchive();
-                      return "INV-100";
-                    }));
+        problemOf(() ->
+            state.gated(() -> {
+              commitElsewhere(new IncarnationCommand.ReportClock());
+              node.log.loseArchive();
+              return "INV-100";
+            }));
     assertEquals(Problem.Code.ARCHIVE_UNAVAILABLE, problem.code());
   }
 

@@ -49,20 +49,18 @@ final class TenantSharesTest {
   }
 
   private void use(TenantId tenant, int from, int to) {
-    store.writeOnly(
-        tables -> {
-          for (int i = from; i < to; i++) {
-            tables.table(PoolRecord.TABLE).put(pool(tenant, i), new PoolRecord(10, 0, null));
-          }
-        });
+    store.writeOnly(tables -> {
+      for (int i = from; i < to; i++) {
+        tables.table(PoolRecord.TABLE).put(pool(tenant, i), new PoolRecord(10, 0, null));
+      }
+    });
   }
 
   private void make(TenantId tenant) {
-    store.writeOnly(
-        tables ->
-            tables
-                .table(TenantRecord.TABLE)
-                .put(tenant, new TenantRecord(tenant, TenantLimits.NONE, 0, 0, 0, 0)));
+    store.writeOnly(tables ->
+        tables
+            .table(TenantRecord.TABLE)
+            .put(tenant, new TenantRecord(tenant, TenantLimits.NONE, 0, 0, 0, 0)));
   }
 
   /** Checks for capacity after the pending count has finished. */

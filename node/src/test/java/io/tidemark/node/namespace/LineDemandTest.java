@@ -89,10 +89,9 @@ final class LineDemandTest {
             NAME,
             1,
             LongStream.rangeClosed(first, last)
-                .mapToObj(
-                    value ->
-                        new ForeignValue(
-                            PeriodLabel.NONE, TimeWindow.EMPTY, value, DocumentDetails.NONE))
+                .mapToObj(value ->
+                    new ForeignValue(
+                        PeriodLabel.NONE, TimeWindow.EMPTY, value, DocumentDetails.NONE))
                 .map(value -> new ImportRow(value, 0, "", "", ImportRow.State.UNSTATED, ""))
                 .toList(),
             false,

@@ -120,10 +120,8 @@ final class NamespaceServiceTest {
   }
 
   private Raised raise(long to) {
-    return run(
-        () ->
-            marks.raise(
-                CONTEXT, ORDERS, new MarkService.Raise(Optional.empty(), "", to, ""), null));
+    return run(() ->
+        marks.raise(CONTEXT, ORDERS, new MarkService.Raise(Optional.empty(), "", to, ""), null));
   }
 
   private List<Long> noncesOf(Class<? extends Command> kind) {
@@ -224,15 +222,13 @@ final class NamespaceServiceTest {
     put(RULE, Precondition.none());
     TestingNode other = node.sibling("n2");
     node.log.next(Fate.LOSE_REPLY);
-    node.log.onApplied(
-        (entry, replies) -> {
-          if (entry.envelopes().getFirst().command() instanceof LineCommand.RaiseHighWaterMark raise
-              && raise.to() == 5_000
-              && node.log.submitted(LineCommand.RaiseHighWaterMark.class).size() == 1) {
-            var _ =
-                other.outcomeOf(TestCommands.raiseHighWaterMark(ORDERS, PeriodLabel.NONE, 9_000));
-          }
-        });
+    node.log.onApplied((entry, replies) -> {
+      if (entry.envelopes().getFirst().command() instanceof LineCommand.RaiseHighWaterMark raise
+          && raise.to() == 5_000
+          && node.log.submitted(LineCommand.RaiseHighWaterMark.class).size() == 1) {
+        var _ = other.outcomeOf(TestCommands.raiseHighWaterMark(ORDERS, PeriodLabel.NONE, 9_000));
+      }
+    });
     Problem problem = problemOf(() -> raise(5_000));
     assertEquals(Problem.Effect.UNKNOWN, problem.effect());
   }
@@ -243,16 +239,15 @@ final class NamespaceServiceTest {
     put(RULE, Precondition.none());
     TestingNode other = node.sibling("n2");
     node.log.next(Fate.LOSE_REPLY);
-    node.log.onApplied(
-        (entry, replies) -> {
-          if (entry.envelopes().getFirst().command() instanceof NamespaceCommand.PutNamespace put
-              && put.rule().equals(described("mine"))
-              && stored().generation() == 2) {
-            var _ =
-                other.outcomeOf(
-                    TestCommands.putNamespace(ORDERS, described("theirs"), Precondition.none()));
-          }
-        });
+    node.log.onApplied((entry, replies) -> {
+      if (entry.envelopes().getFirst().command() instanceof NamespaceCommand.PutNamespace put
+          && put.rule().equals(described("mine"))
+          && stored().generation() == 2) {
+        var _ =
+            other.outcomeOf(
+                TestCommands.putNamespace(ORDERS, described("theirs"), Precondition.none()));
+      }
+    });
     Problem problem = problemOf(() -> put(described("mine"), condition));
     assertEquals(Problem.Effect.UNKNOWN, problem.effect());
     assertEquals(described("theirs"), stored().rule());
@@ -274,10 +269,8 @@ final class NamespaceServiceTest {
     TestingNode other = node.sibling("n2");
     node.log.next(Fate.HOLD);
     CompletableFuture<Change> mine =
-        later(
-            () ->
-                service.put(
-                    CONTEXT, ORDERS, described("mine"), Precondition.none(), false, FOR_REAL));
+        later(() ->
+            service.put(CONTEXT, ORDERS, described("mine"), Precondition.none(), false, FOR_REAL));
     await().until(() -> node.log.held() == 1);
     var _ =
         other.outcomeOf(
@@ -324,10 +317,8 @@ final class NamespaceServiceTest {
     NamespaceRecord stored =
         node.log
             .store()
-            .read(
-                view ->
-                    view.table(NamespaceRecord.TABLE)
-                        .get(new NamespaceKey(TenantId.DEFAULT, ORDERS)));
+            .read(view ->
+                view.table(NamespaceRecord.TABLE).get(new NamespaceKey(TenantId.DEFAULT, ORDERS)));
     if (stored == null) {
       throw new AssertionError("not stored");
     }
@@ -336,21 +327,19 @@ final class NamespaceServiceTest {
 
   @Test
   void atTheDeadlineASubmittedChangeIsUnknownAndAnUnsentOneIsRefused() {
-    node.log.always(
-        () -> {
-          node.ticker.advanceMillis(node.limits.get(Limit.CHANGE_MILLIS_MAX) / 3 + 1);
-          return Fate.LOSE_ENTRY;
-        });
+    node.log.always(() -> {
+      node.ticker.advanceMillis(node.limits.get(Limit.CHANGE_MILLIS_MAX) / 3 + 1);
+      return Fate.LOSE_ENTRY;
+    });
     Problem unknown = problemOf(() -> put(RULE, Precondition.none()));
     assertEquals(Problem.Effect.UNKNOWN, unknown.effect());
     assertEquals(3, noncesOf(NamespaceCommand.PutNamespace.class).size());
     assertEquals(1, noncesOf(NamespaceCommand.PutNamespace.class).stream().distinct().count());
 
-    node.log.always(
-        () -> {
-          node.ticker.advanceMillis(node.limits.get(Limit.CHANGE_MILLIS_MAX) / 3 + 1);
-          return Fate.REFUSE;
-        });
+    node.log.always(() -> {
+      node.ticker.advanceMillis(node.limits.get(Limit.CHANGE_MILLIS_MAX) / 3 + 1);
+      return Fate.REFUSE;
+    });
     Problem refused = problemOf(() -> put(RULE, Precondition.none()));
     assertEquals(Problem.Effect.REFUSED, refused.effect());
     assertEquals(Problem.Code.NO_QUORUM, refused.code());
@@ -359,24 +348,22 @@ final class NamespaceServiceTest {
   /** Clients and leaders may be slow for longer than a request for IDs may wait. */
   @Test
   void aChangeWaitsLongerForItsDecisionThanARequestForIds() {
-    node.log.always(
-        () -> {
-          node.ticker.advanceMillis(node.limits.get(Limit.REQUEST_MILLIS_MAX));
-          return noncesOf(NamespaceCommand.PutNamespace.class).size() < 3
-              ? Fate.LOSE_ENTRY
-              : Fate.COMMIT;
-        });
+    node.log.always(() -> {
+      node.ticker.advanceMillis(node.limits.get(Limit.REQUEST_MILLIS_MAX));
+      return noncesOf(NamespaceCommand.PutNamespace.class).size() < 3
+          ? Fate.LOSE_ENTRY
+          : Fate.COMMIT;
+    });
     assertTrue(put(RULE, Precondition.none()).created());
   }
 
   @Test
   void theOutcomeStaysUnknownIfARetryIsRefusedAfterAnUnknownAttempt() {
     node.log.next(Fate.LOSE_ENTRY);
-    node.log.always(
-        () -> {
-          node.ticker.advanceMillis(node.limits.get(Limit.CHANGE_MILLIS_MAX) / 3 + 1);
-          return Fate.REFUSE;
-        });
+    node.log.always(() -> {
+      node.ticker.advanceMillis(node.limits.get(Limit.CHANGE_MILLIS_MAX) / 3 + 1);
+      return Fate.REFUSE;
+    });
     assertEquals(Problem.Effect.UNKNOWN, problemOf(() -> put(RULE, Precondition.none())).effect());
   }
 
@@ -484,11 +471,10 @@ final class NamespaceServiceTest {
   @Test
   void withoutAQuorumOnlyALocalReadSucceeds() {
     node.put("orders", SequenceRule.DEFAULT);
-    node.log.reads(
-        () -> {
-          node.ticker.advanceMillis(1_000);
-          return new ReadPoint.Unreachable("no majority");
-        });
+    node.log.reads(() -> {
+      node.ticker.advanceMillis(1_000);
+      return new ReadPoint.Unreachable("no majority");
+    });
     Problem refusal = problemOf(() -> service.get(CONTEXT, ORDERS, Consistency.LINEARIZABLE));
     assertEquals(Problem.Code.NO_QUORUM, refusal.code());
     Listed local = run(() -> service.get(CONTEXT, ORDERS, Consistency.LOCAL));
@@ -551,10 +537,9 @@ final class NamespaceServiceTest {
     String warning = warningsOfPut("orders", late).getFirst();
     assertTrue(warning.startsWith("late opens periods"), warning);
     String oldest = warning.replaceAll(".*back to ([0-9]{4}).*", "$1");
-    run(
-        () ->
-            marks.raise(
-                CONTEXT, ORDERS, new MarkService.Raise(Optional.of(oldest), "", 348, ""), null));
+    run(() ->
+        marks.raise(
+            CONTEXT, ORDERS, new MarkService.Raise(Optional.of(oldest), "", 348, ""), null));
     assertEquals(List.of(), warningsOfPut("orders", late));
   }
 
@@ -621,27 +606,26 @@ final class NamespaceServiceTest {
   private void restore(EpochFloor floor) {
     node.log
         .store()
-        .writeOnly(
-            tables -> {
-              ClusterRecord c = tables.cluster();
-              tables.putCluster(
-                  new ClusterRecord(
-                      c.clusterId(),
-                      c.epoch(),
-                      c.featureLevel(),
-                      c.applied(),
-                      c.replicatedTimeMillis(),
-                      c.nextIncarnation(),
-                      c.nextNamespaceNumber(),
-                      c.rows(),
-                      c.rowsMax(),
-                      c.members(),
-                      c.clockMillis(),
-                      c.current(),
-                      c.secret(),
-                      c.lineage(),
-                      floor));
-            });
+        .writeOnly(tables -> {
+          ClusterRecord c = tables.cluster();
+          tables.putCluster(
+              new ClusterRecord(
+                  c.clusterId(),
+                  c.epoch(),
+                  c.featureLevel(),
+                  c.applied(),
+                  c.replicatedTimeMillis(),
+                  c.nextIncarnation(),
+                  c.nextNamespaceNumber(),
+                  c.rows(),
+                  c.rowsMax(),
+                  c.members(),
+                  c.clockMillis(),
+                  c.current(),
+                  c.secret(),
+                  c.lineage(),
+                  floor));
+        });
   }
 
   @Test

@@ -27,10 +27,8 @@ final class LimitServiceTest {
     HistoryLimits before = get(later(() -> service.get())).limits();
 
     HistoryLimits set =
-        get(later(
-                () ->
-                    service.set(
-                        CONTEXT, new LimitCommand.SetLimits(5_000_000_000L, UNCHANGED, UNCHANGED))))
+        get(later(() ->
+            service.set(CONTEXT, new LimitCommand.SetLimits(5_000_000_000L, UNCHANGED, UNCHANGED))))
             .limits();
 
     assertEquals(

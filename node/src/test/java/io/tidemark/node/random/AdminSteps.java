@@ -75,12 +75,9 @@ final class AdminSteps {
               "create key %s for %s".formatted(grants, life),
               context -> access.createKey(context, "", grants, List.of(), 0, life))
           .filter(_ -> revokes)
-          .ifPresent(
-              issued ->
-                  client.send(
-                      tenant,
-                      "revoke it",
-                      context -> access.revokeKey(context, issued.key().id())));
+          .ifPresent(issued ->
+              client.send(
+                  tenant, "revoke it", context -> access.revokeKey(context, issued.key().id())));
     };
   }
 
@@ -153,12 +150,11 @@ final class AdminSteps {
               "acquire the lease for " + holder,
               context -> leases.acquire(context, LEASE, holder, Duration.ofSeconds(30)))
           .filter(_ -> releases)
-          .ifPresent(
-              held ->
-                  client.send(
-                      tenant,
-                      "release the lease",
-                      context -> leases.release(context, LEASE, held.token())));
+          .ifPresent(held ->
+              client.send(
+                  tenant,
+                  "release the lease",
+                  context -> leases.release(context, LEASE, held.token())));
     };
   }
 

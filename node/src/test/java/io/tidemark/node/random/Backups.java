@@ -95,10 +95,8 @@ final class Backups {
     Map<NamespaceKey, Long> advanced = cluster.log().read(view -> advancedSince(backup, view));
     List<RestoreHistory.Bound> bounds =
         ownBounds.stream()
-            .map(
-                key ->
-                    new RestoreHistory.Bound(
-                        NamespacePattern.of(key), advanced.getOrDefault(key, 0L)))
+            .map(key ->
+                new RestoreHistory.Bound(NamespacePattern.of(key), advanced.getOrDefault(key, 0L)))
             .toList();
     ownBounds.forEach(advanced::remove);
     long values = advanced.values().stream().max(Long::compare).orElse(0L);
@@ -133,11 +131,10 @@ final class Backups {
       cluster
           .log()
           .store()
-          .writeOnly(
-              tables -> {
-                restoration.applyTo(tables);
-                throw new TrialOver();
-              });
+          .writeOnly(tables -> {
+            restoration.applyTo(tables);
+            throw new TrialOver();
+          });
     } catch (TrialOver _) {
       // The restore got to its end.
     }
@@ -184,19 +181,16 @@ final class Backups {
     Map<Long, NamespaceRecord> owners = new HashMap<>();
     rows(view, NamespaceRecord.TABLE).values().forEach(owner -> owners.put(owner.number(), owner));
     rows(view, SeriesRecord.TABLE)
-        .forEach(
-            (key, series) ->
-                owners.put(
-                    series.number(), Objects.requireNonNull(owners.get(key.namespaceNumber()))));
+        .forEach((key, series) ->
+            owners.put(series.number(), Objects.requireNonNull(owners.get(key.namespaceNumber()))));
     Map<NamespaceKey, Long> advanced = new HashMap<>(notedAdvances);
     rows(view, LineRecord.TABLE)
-        .forEach(
-            (key, line) -> {
-              NamespaceRecord owner = Objects.requireNonNull(owners.get(key.namespaceNumber()));
-              SequenceRule rule = Objects.requireNonNull(owner.rule().sequence());
-              long from = backup.marks().getOrDefault(key, rule.start());
-              advanced.merge(owner.key(), (line.highWaterMark() - from) / rule.step(), Math::max);
-            });
+        .forEach((key, line) -> {
+          NamespaceRecord owner = Objects.requireNonNull(owners.get(key.namespaceNumber()));
+          SequenceRule rule = Objects.requireNonNull(owner.rule().sequence());
+          long from = backup.marks().getOrDefault(key, rule.start());
+          advanced.merge(owner.key(), (line.highWaterMark() - from) / rule.step(), Math::max);
+        });
     return advanced;
   }
 
@@ -210,11 +204,10 @@ final class Backups {
   static <K extends Comparable<? super K>, V> SortedMap<K, V> rows(View view, TableId<K, V> table) {
     SortedMap<K, V> rows = new TreeMap<>();
     view.table(table)
-        .scanAll(
-            (key, row) -> {
-              rows.put(key, row);
-              return true;
-            });
+        .scanAll((key, row) -> {
+          rows.put(key, row);
+          return true;
+        });
     return rows;
   }
 }

@@ -126,10 +126,9 @@ final class Cluster implements AutoCloseable {
 
   /** Returns a namespace, even a deleted one, or the default that a tenant has without a rule. */
   Optional<NamespaceRecord> namespace(NamespaceKey key) {
-    return log.read(
-        view ->
-            Optional.ofNullable(view.table(NamespaceRecord.TABLE).get(key))
-                .or(() -> IssuingRules.find(view, key)));
+    return log.read(view ->
+        Optional.ofNullable(view.table(NamespaceRecord.TABLE).get(key))
+            .or(() -> IssuingRules.find(view, key)));
   }
 
   /** Returns the namespace that has just issued an ID. */

@@ -58,9 +58,8 @@ final class Coverage {
       accepted(execute.command());
     } else if (command instanceof NamespaceCommand.PutNamespace put) {
       Records.values(put.rule())
-          .forEach(
-              (path, value) ->
-                  ruleValues.computeIfAbsent(path, _ -> ConcurrentHashMap.newKeySet()).add(value));
+          .forEach((path, value) ->
+              ruleValues.computeIfAbsent(path, _ -> ConcurrentHashMap.newKeySet()).add(value));
     }
   }
 

@@ -59,11 +59,10 @@ final class DelegationSteps {
         client
             .send(tenant, "create key " + first, context -> first.create(client, context))
             .map(Issued::record)
-            .ifPresent(
-                maker -> {
-                  sendAs(maker, client, "create key " + second, by -> second.create(client, by));
-                  rotateAs(maker, client, choice);
-                });
+            .ifPresent(maker -> {
+              sendAs(maker, client, "create key " + second, by -> second.create(client, by));
+              rotateAs(maker, client, choice);
+            });
   }
 
   private static void rotateAs(ApiKeyRecord maker, Client client, int choice) {
@@ -88,10 +87,9 @@ final class DelegationSteps {
         .send(maker.tenant(), "with that key, " + text, _ -> request.apply(context))
         .map(Issued::record)
         .filter(key -> hasMore(key, maker))
-        .ifPresent(
-            key -> {
-              throw new Violation("no key has more than its maker", key + " from " + maker);
-            });
+        .ifPresent(key -> {
+          throw new Violation("no key has more than its maker", key + " from " + maker);
+        });
   }
 
   private static boolean hasMore(ApiKeyRecord key, ApiKeyRecord maker) {

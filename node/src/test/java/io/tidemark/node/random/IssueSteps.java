@@ -141,24 +141,22 @@ final class IssueSteps {
                       client.node().namespaces.explained(request, e.problem()));
                 }
               })
-          .ifPresent(
-              issued -> {
-                record(cluster, key, issued, owner, beforeMillis);
-                if (!issued.replayed()
-                    && (idempotency instanceof Idempotency.ByRef
-                        || cluster.issuing(key).isGapless())) {
-                  cluster.tenants.bill(key.tenant(), issued.ids().size(), 0, 0);
-                }
-                if (!issued.replayed() && ruleBefore.equals(cluster.liveSequence(key))) {
-                  ruleBefore.ifPresent(
-                      rule -> checkRestrictions(rule.numbering(), issued, particulars.series()));
-                  if (!particulars.dated() && !owner.ref().isEmpty()) {
-                    ruleBefore
-                        .filter(SequenceRule::needsDate)
-                        .ifPresent(rule -> checkDate(cluster, key, rule, owner.ref()));
-                  }
-                }
-              });
+          .ifPresent(issued -> {
+            record(cluster, key, issued, owner, beforeMillis);
+            if (!issued.replayed()
+                && (idempotency instanceof Idempotency.ByRef || cluster.issuing(key).isGapless())) {
+              cluster.tenants.bill(key.tenant(), issued.ids().size(), 0, 0);
+            }
+            if (!issued.replayed() && ruleBefore.equals(cluster.liveSequence(key))) {
+              ruleBefore.ifPresent(
+                  rule -> checkRestrictions(rule.numbering(), issued, particulars.series()));
+              if (!particulars.dated() && !owner.ref().isEmpty()) {
+                ruleBefore
+                    .filter(SequenceRule::needsDate)
+                    .ifPresent(rule -> checkDate(cluster, key, rule, owner.ref()));
+              }
+            }
+          });
     };
   }
 

@@ -181,18 +181,14 @@ final class Ledger {
   /** Notes which refs are past the retention that their namespace has at this moment. */
   void noteExpiries(Cluster cluster) {
     long now = cluster.replicatedMillis();
-    refs.replaceAll(
-        (ref, binding) ->
-            cluster
-                    .namespace(ref.namespace())
-                    .filter(
-                        stored ->
-                            cluster
-                                .log()
-                                .read(view -> stored.hasExpired(view, binding.sinceMillis(), now)))
-                    .isPresent()
-                ? new Binding(binding.id(), binding.sinceMillis(), true)
-                : binding);
+    refs.replaceAll((ref, binding) ->
+        cluster
+                .namespace(ref.namespace())
+                .filter(stored ->
+                    cluster.log().read(view -> stored.hasExpired(view, binding.sinceMillis(), now)))
+                .isPresent()
+            ? new Binding(binding.id(), binding.sinceMillis(), true)
+            : binding);
   }
 
   List<Claim> claims(Status status) {
@@ -236,11 +232,10 @@ final class Ledger {
     refs.forEach((ref, binding) -> heldRefs.put(ref, binding.id()));
     heldRefs.keySet().removeAll(backup.refs().keySet());
     resumed(key -> noHolds.stream().anyMatch(noHold -> noHold.matches(key)));
-    claims.replaceAll(
-        (key, claim) -> {
-          Claim then = backup.claims().get(key);
-          return then != null && then.status() != Status.LOST ? then : claim.with(Status.LOST);
-        });
+    claims.replaceAll((key, claim) -> {
+      Claim then = backup.claims().get(key);
+      return then != null && then.status() != Status.LOST ? then : claim.with(Status.LOST);
+    });
     refs.clear();
     refs.putAll(backup.refs());
     cancellations = backup.cancellations().copy();
@@ -248,11 +243,10 @@ final class Ledger {
 
   /** The IDs of the former tenant stay taken, but the new one can't look them up. */
   void nameReused(TenantId tenant) {
-    claims.replaceAll(
-        (_, claim) ->
-            claim.namespace().tenant().equals(tenant) && claim.status() == Status.ACKNOWLEDGED
-                ? claim.with(Status.FORMER)
-                : claim);
+    claims.replaceAll((_, claim) ->
+        claim.namespace().tenant().equals(tenant) && claim.status() == Status.ACKNOWLEDGED
+            ? claim.with(Status.FORMER)
+            : claim);
   }
 
   /** Drops the lost IDs that an operator who resumes the namespace under this rule can't name. */

@@ -92,13 +92,12 @@ final class MarkSteps {
       String ref = dice.percent(70) ? dice.ref() : "";
       String transaction = dice.percent(25) ? dice.transaction() : "";
       ImportRow.State state = dice.pick(ImportRow.State.values());
-      rows.add(
-          (client, rule) -> {
-            DocumentDate date = particulars.dateIn(client.cluster(), key);
-            String id = particulars.print(client, key, rule, rule.alignUp(value));
-            return new ImportService.Row(
-                id, ref, Objects.toString(date, ""), state, transaction, "", "", null);
-          });
+      rows.add((client, rule) -> {
+        DocumentDate date = particulars.dateIn(client.cluster(), key);
+        String id = particulars.print(client, key, rule, rule.alignUp(value));
+        return new ImportService.Row(
+            id, ref, Objects.toString(date, ""), state, transaction, "", "", null);
+      });
     }
     boolean dryRun = dice.percent(5);
     return client ->
@@ -303,26 +302,22 @@ final class MarkSteps {
       List<String> after =
           new ArrayList<>(
               namespace.isGapless() ? lastLostIds(client.ledger(), namespace) : List.of());
-      after.removeIf(
-          id ->
-              Result.attempt(
-                          () ->
-                              marks.resume(
-                                  client.context(key.tenant()), key.name(), List.of(id), true))
-                      instanceof Result.Failure<?>(Problem problem)
-                  && problem.code() == Problem.Code.MARK_NOT_RAISED);
+      after.removeIf(id ->
+          Result.attempt(() ->
+              marks.resume(client.context(key.tenant()), key.name(), List.of(id), true))
+                  instanceof Result.Failure<?>(Problem problem)
+              && problem.code() == Problem.Code.MARK_NOT_RAISED);
       client
           .send(
               key.tenant(),
               "resume %s after %s".formatted(key.name(), after),
               context -> marks.resume(context, key.name(), after, false))
-          .ifPresent(
-              _ -> {
-                client.ledger().resumed(key::equals);
-                if (namespace.isGapless()) {
-                  client.ledger().forgetLostUnderOtherRules(namespace);
-                }
-              });
+          .ifPresent(_ -> {
+            client.ledger().resumed(key::equals);
+            if (namespace.isGapless()) {
+              client.ledger().forgetLostUnderOtherRules(namespace);
+            }
+          });
     };
   }
 

@@ -63,11 +63,10 @@ final class RandomRequestsTest {
   private void assertNoFailures() {
     assertAll(
         failures.values().stream()
-            .<Executable>map(
-                failure ->
-                    () -> {
-                      throw failure;
-                    }));
+            .<Executable>map(failure ->
+                () -> {
+                  throw failure;
+                }));
   }
 
   private void runFixedSeeds(Machine machine) {
@@ -101,12 +100,11 @@ final class RandomRequestsTest {
     Script script = Script.of(seed);
     Failure.of(script, machine)
         .filter(failure -> !failures.containsKey(failure.signature()))
-        .ifPresent(
-            failure -> {
-              AssertionError error = failure.shrunk(machine).asError();
-              failures.put(failure.signature(), error);
-              error.printStackTrace(System.out); // A long run shows it at once.
-            });
+        .ifPresent(failure -> {
+          AssertionError error = failure.shrunk(machine).asError();
+          failures.put(failure.signature(), error);
+          error.printStackTrace(System.out); // A long run shows it at once.
+        });
     return script.steps().size();
   }
 }

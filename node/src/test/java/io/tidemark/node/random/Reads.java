@@ -152,11 +152,10 @@ record Reads(Client client) {
             TransactionService.Page::nextPageToken)
         .stream()
         .flatMap(page -> page.transactions().stream())
-        .forEach(
-            listed -> {
-              tenants().requireOwn(tenant, Possession.transaction(listed.id()));
-              client.ledger().cancellations().check(tenant, listed);
-            });
+        .forEach(listed -> {
+          tenants().requireOwn(tenant, Possession.transaction(listed.id()));
+          client.ledger().cancellations().check(tenant, listed);
+        });
     pages(
         "compensations",
         token -> node.compensations.list(context, null, null, false, PAGE, token),
@@ -177,14 +176,13 @@ record Reads(Client client) {
   private static void checkLinks(Map<DocumentId, DocumentService.Document> documents) {
     Set<List<DocumentId>> forward = new HashSet<>();
     Set<List<DocumentId>> backward = new HashSet<>();
-    documents.forEach(
-        (id, document) -> {
-          DocumentService.Link target = document.corrects();
-          if (target != null && documents.containsKey(idOf(target))) {
-            forward.add(List.of(id, idOf(target)));
-          }
-          document.correctedBy().forEach(link -> backward.add(List.of(idOf(link), id)));
-        });
+    documents.forEach((id, document) -> {
+      DocumentService.Link target = document.corrects();
+      if (target != null && documents.containsKey(idOf(target))) {
+        forward.add(List.of(id, idOf(target)));
+      }
+      document.correctedBy().forEach(link -> backward.add(List.of(idOf(link), id)));
+    });
     if (!forward.equals(backward)) {
       throw new Violation("both documents show a correction", forward + " and " + backward);
     }
@@ -256,11 +254,8 @@ record Reads(Client client) {
             documents.stream()
                 .filter(document -> document.state() == DocumentService.State.ISSUED)
                 .filter(document -> document.period().equals(report.period().orElse("")))
-                .filter(
-                    document ->
-                        !rule.hasSeriesLines()
-                            || series.isEmpty()
-                            || document.series().equals(series))
+                .filter(document ->
+                    !rule.hasSeriesLines() || series.isEmpty() || document.series().equals(series))
                 .count();
         if (report.issued() < listed) {
           throw new Violation(

@@ -288,13 +288,12 @@ final class RuleSteps {
                 : NamespaceRule.of(SequenceRule.DEFAULT));
     StringBuilder text = new StringBuilder(NamespaceRules.textOf(rule.kind()));
     Records.values(rule)
-        .forEach(
-            (path, value) -> {
-              if (!value.equals(defaults.get(path))) {
-                text.append(' ').append(path.substring(path.indexOf('.') + 1));
-                text.append('=').append(value);
-              }
-            });
+        .forEach((path, value) -> {
+          if (!value.equals(defaults.get(path))) {
+            text.append(' ').append(path.substring(path.indexOf('.') + 1));
+            text.append('=').append(value);
+          }
+        });
     return text.toString();
   }
 }

@@ -195,10 +195,9 @@ final class ScopeSteps {
         SearchService.Found found = node.search.find(context, id, Optional.empty());
         return !found.events().isEmpty()
             || found.matches().stream()
-                .anyMatch(
-                    match ->
-                        match instanceof SearchService.Match.OfTransaction each
-                            && each.transaction().id().equals(id));
+                .anyMatch(match ->
+                    match instanceof SearchService.Match.OfTransaction each
+                        && each.transaction().id().equals(id));
       }
     }
     return true;

@@ -249,11 +249,10 @@ final class TenantLedger {
     return switch (command) {
       case RegisterCommand.Import c ->
           c.rows().stream()
-              .flatMap(
-                  row ->
-                      Stream.of(
-                          Possession.ref(c.namespace(), row.ref()),
-                          Possession.transaction(row.transaction())));
+              .flatMap(row ->
+                  Stream.of(
+                      Possession.ref(c.namespace(), row.ref()),
+                      Possession.transaction(row.transaction())));
       // It leaves a record even if it arrives before the opening.
       case TransactionCommand.VoidTransaction c when !isReplay(outcome) ->
           Stream.of(Possession.transaction(c.id()));

@@ -42,47 +42,43 @@ final class TenantSteps {
     return client -> {
       ServedNode node = client.node();
       rows(client, TransactionRecord.TABLE)
-          .forEach(
-              (key, row) -> {
-                if (key.tenant().equals(tenant)
-                    && row.isUndecided()
-                    && !(row.items().isEmpty() && row.saga().isEmpty())) {
-                  client.send(
-                      tenant,
-                      "void " + key.id(),
-                      context ->
-                          node.transactions.voidTransaction(
-                              context, key.id(), "leaving", TransactionAttempts.NONE));
-                }
-              });
+          .forEach((key, row) -> {
+            if (key.tenant().equals(tenant)
+                && row.isUndecided()
+                && !(row.items().isEmpty() && row.saga().isEmpty())) {
+              client.send(
+                  tenant,
+                  "void " + key.id(),
+                  context ->
+                      node.transactions.voidTransaction(
+                          context, key.id(), "leaving", TransactionAttempts.NONE));
+            }
+          });
       rows(client, CompensationRecord.TABLE)
-          .forEach(
-              (key, row) -> {
-                if (key.tenant().equals(tenant) && !row.state().isOver()) {
-                  client.send(
-                      tenant,
-                      "dismiss " + key.id(),
-                      context -> node.compensations.dismiss(context, key.id(), "leaving"));
-                }
-              });
+          .forEach((key, row) -> {
+            if (key.tenant().equals(tenant) && !row.state().isOver()) {
+              client.send(
+                  tenant,
+                  "dismiss " + key.id(),
+                  context -> node.compensations.dismiss(context, key.id(), "leaving"));
+            }
+          });
       rows(client, NamespaceRecord.TABLE)
-          .forEach(
-              (key, row) -> {
-                if (key.tenant().equals(tenant) && !row.deleted()) {
-                  client.send(
-                      tenant,
-                      "delete " + key.name(),
-                      context -> node.namespaces.delete(context, key.name(), Precondition.none()));
-                }
-              });
+          .forEach((key, row) -> {
+            if (key.tenant().equals(tenant) && !row.deleted()) {
+              client.send(
+                  tenant,
+                  "delete " + key.name(),
+                  context -> node.namespaces.delete(context, key.name(), Precondition.none()));
+            }
+          });
       rows(client, ApiKeyRecord.TABLE)
-          .forEach(
-              (id, row) -> {
-                if (row.tenant().equals(tenant)) {
-                  client.send(
-                      tenant, "revoke key " + id, context -> node.access.revokeKey(context, id));
-                }
-              });
+          .forEach((id, row) -> {
+            if (row.tenant().equals(tenant)) {
+              client.send(
+                  tenant, "revoke key " + id, context -> node.access.revokeKey(context, id));
+            }
+          });
       AdminSteps.deleteTenant(tenant).run(client);
     };
   }

@@ -226,11 +226,10 @@ final class TransactionSteps {
           client
               .cluster()
               .log()
-              .read(
-                  view -> {
-                    TransactionRecord row = view.table(TransactionRecord.TABLE).get(key);
-                    return row != null && row.isShared() && row.state() != TransactionState.VOIDED;
-                  });
+              .read(view -> {
+                TransactionRecord row = view.table(TransactionRecord.TABLE).get(key);
+                return row != null && row.isShared() && row.state() != TransactionState.VOIDED;
+              });
       Optional<TransactionStatus> status =
           client.send(
               key.tenant(),
@@ -258,11 +257,10 @@ final class TransactionSteps {
               tenant,
               "cancel " + id,
               context -> client.node().transactions.cancel(context, id, "returned"))
-          .ifPresent(
-              status -> {
-                record(client, tenant, status);
-                client.ledger().cancellations().confirmed(tenant, status);
-              });
+          .ifPresent(status -> {
+            record(client, tenant, status);
+            client.ledger().cancellations().confirmed(tenant, status);
+          });
     };
   }
 
@@ -314,12 +312,11 @@ final class TransactionSteps {
           log.read(view -> Backups.rows(view, CompensationTurn.TABLE)).keySet()) {
         CompensationKey key = turn.compensation();
         int attempt =
-            log.read(
-                view ->
-                    Objects.requireNonNull(view.table(CompensationRecord.TABLE).get(key))
-                            .schedule()
-                            .attempts()
-                        + 1);
+            log.read(view ->
+                Objects.requireNonNull(view.table(CompensationRecord.TABLE).get(key))
+                        .schedule()
+                        .attempts()
+                    + 1);
         RequestContext context = RequestContext.ofNode(key.tenant());
         client.propose(context, new CompensationCommand.BeginCall(key.saga(), key.step(), attempt));
         if (status > 0) {

@@ -27,9 +27,8 @@ final class ArgumentText {
    */
   static Optional<String> firstDamaged(List<String> arguments, Path received, Charset charset) {
     return arguments.stream()
-        .filter(
-            argument ->
-                argument.indexOf('\ufffd') >= 0 && !wasReceived(argument, received, charset))
+        .filter(argument ->
+            argument.indexOf('\ufffd') >= 0 && !wasReceived(argument, received, charset))
         .findFirst();
   }
 

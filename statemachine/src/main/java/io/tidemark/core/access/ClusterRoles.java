@@ -37,11 +37,10 @@ public final class ClusterRoles {
   /** Returns a warning for each role of a stored credential that its tenant should not have. */
   public static List<String> warnings(TenantId tenant, Grants grants) {
     return misplaced(tenant, grants).stream()
-        .map(
-            role ->
-                ("role %s is cluster-wide and reaches beyond tenant %s; replace this credential,"
-                        + " and grant that role only in tenant default")
-                    .formatted(role, tenant))
+        .map(role ->
+            ("role %s is cluster-wide and reaches beyond tenant %s; replace this credential,"
+                    + " and grant that role only in tenant default")
+                .formatted(role, tenant))
         .toList();
   }
 

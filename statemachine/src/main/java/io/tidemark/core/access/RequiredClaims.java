@@ -49,11 +49,10 @@ public record RequiredClaims(SortedMap<String, List<String>> accepted) {
   /** Returns whether every token that meets these requirements also meets the others. */
   boolean implies(RequiredClaims others) {
     return others.accepted.entrySet().stream()
-        .allMatch(
-            other -> {
-              List<String> own = accepted.get(other.getKey());
-              return own != null && other.getValue().containsAll(own);
-            });
+        .allMatch(other -> {
+          List<String> own = accepted.get(other.getKey());
+          return own != null && other.getValue().containsAll(own);
+        });
   }
 
   /** Returns whether all counts and lengths are within their limits. */

@@ -66,11 +66,10 @@ public record TenantRecord(
   public static boolean areSeveral(View view) {
     boolean[] found = new boolean[1];
     view.table(TABLE)
-        .scanAll(
-            (name, tenant) -> {
-              found[0] = !name.equals(TenantId.DEFAULT);
-              return !found[0];
-            });
+        .scanAll((name, tenant) -> {
+          found[0] = !name.equals(TenantId.DEFAULT);
+          return !found[0];
+        });
     return found[0];
   }
 

@@ -185,13 +185,12 @@ public final class TokenRules {
     transition
         .view()
         .table(SigningKeyRecord.TABLE)
-        .scanAll(
-            (id, key) -> {
-              if (key.endMillis() <= transition.replicatedTimeMillis()) {
-                ended.add(id);
-              }
-              return true;
-            });
+        .scanAll((id, key) -> {
+          if (key.endMillis() <= transition.replicatedTimeMillis()) {
+            ended.add(id);
+          }
+          return true;
+        });
     ended.forEach(id -> transition.delete(SigningKeyRecord.TABLE, id));
   }
 }

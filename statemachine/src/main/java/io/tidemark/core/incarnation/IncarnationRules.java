@@ -156,13 +156,12 @@ public final class IncarnationRules {
   private static List<IncarnationNumber> ofNode(
       ReadableTable<IncarnationNumber, IncarnationRecord> incarnations, NodeName node) {
     List<IncarnationNumber> numbers = new ArrayList<>();
-    incarnations.scanAll(
-        (number, incarnation) -> {
-          if (incarnation.node().equals(node)) {
-            numbers.add(number);
-          }
-          return true;
-        });
+    incarnations.scanAll((number, incarnation) -> {
+      if (incarnation.node().equals(node)) {
+        numbers.add(number);
+      }
+      return true;
+    });
     return numbers;
   }
 }

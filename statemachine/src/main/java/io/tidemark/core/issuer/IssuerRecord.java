@@ -50,13 +50,12 @@ public record IssuerRecord(
     long epoch = view.cluster().epoch();
     long served = AgeRecord.servedMillis(view);
     view.table(TABLE)
-        .scanAll(
-            (number, issuer) -> {
-              if (issuer.isLive(epoch, served)) {
-                live.put(number, issuer);
-              }
-              return true;
-            });
+        .scanAll((number, issuer) -> {
+          if (issuer.isLive(epoch, served)) {
+            live.put(number, issuer);
+          }
+          return true;
+        });
     return live;
   }
 

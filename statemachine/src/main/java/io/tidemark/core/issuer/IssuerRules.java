@@ -211,13 +211,12 @@ public final class IssuerRules {
     transition
         .view()
         .table(IssuerRecord.TABLE)
-        .scanAll(
-            (number, issuer) -> {
-              if (wanted.test(issuer)) {
-                found.put(number, issuer);
-              }
-              return true;
-            });
+        .scanAll((number, issuer) -> {
+          if (wanted.test(issuer)) {
+            found.put(number, issuer);
+          }
+          return true;
+        });
     return found;
   }
 }

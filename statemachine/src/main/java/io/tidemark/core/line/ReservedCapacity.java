@@ -99,9 +99,8 @@ public final class ReservedCapacity {
       boolean reduces =
           IntStream.rangeClosed(1, Template.SERIES_LENGTH_MAX)
               .mapToObj("0"::repeat)
-              .anyMatch(
-                  series ->
-                      rule.bounded(series, epoch).max() < before.bounded(series, epoch).max());
+              .anyMatch(series ->
+                  rule.bounded(series, epoch).max() < before.bounded(series, epoch).max());
       return reduces ? 0 : Long.MAX_VALUE;
     }
     LineKey first = new LineKey(stored.tenant(), stored.number(), PeriodLabel.NONE);

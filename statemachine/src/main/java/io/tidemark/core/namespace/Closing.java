@@ -59,10 +59,9 @@ public record Closing(String through, long endMillis) {
   boolean isValid() {
     return !hasDate()
         || parse(through)
-            .filter(
-                utc ->
-                    endMillis >= utc.endMillis - Period.OFFSET_MILLIS_MAX
-                        && endMillis <= utc.endMillis + Period.OFFSET_MILLIS_MAX)
+            .filter(utc ->
+                endMillis >= utc.endMillis - Period.OFFSET_MILLIS_MAX
+                    && endMillis <= utc.endMillis + Period.OFFSET_MILLIS_MAX)
             .isPresent();
   }
 

@@ -45,10 +45,9 @@ public final class LineStarts {
       EpochFloor floor, SequenceRule rule, PeriodLabel label, TimeWindow period) {
     return rule.resets()
         && Period.parse(rule.recurrence(), label.value())
-            .filter(
-                named ->
-                    named.beginsAfter(floor.timeMillis())
-                        || (floor.exact() && isAfter(floor, rule, named, period)))
+            .filter(named ->
+                named.beginsAfter(floor.timeMillis())
+                    || (floor.exact() && isAfter(floor, rule, named, period)))
             .isPresent();
   }
 

@@ -46,9 +46,8 @@ public record NamespacePattern(NamePattern tenant, NamePattern name) {
   /** Returns the pattern of the namespaces that both match; empty if there are none. */
   Optional<NamespacePattern> intersect(NamespacePattern other) {
     return narrower(tenant, other.tenant)
-        .flatMap(
-            tenants ->
-                narrower(name, other.name).map(names -> new NamespacePattern(tenants, names)));
+        .flatMap(tenants ->
+            narrower(name, other.name).map(names -> new NamespacePattern(tenants, names)));
   }
 
   /** Two prefixes are either nested or disjoint. */

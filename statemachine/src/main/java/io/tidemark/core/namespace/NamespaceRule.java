@@ -147,17 +147,13 @@ public record NamespaceRule(
     if (labels.size() > LABELS_MAX) {
       faults.add(new FieldFault("labels", "are more than %d".formatted(LABELS_MAX)));
     }
-    labels.forEach(
-        (name, value) -> {
-          if (name.isEmpty()
-              || name.length() > TEXT_LENGTH_MAX
-              || value.length() > TEXT_LENGTH_MAX) {
-            faults.add(
-                new FieldFault(
-                    "labels",
-                    "a name or value is empty or longer than %d".formatted(TEXT_LENGTH_MAX)));
-          }
-        });
+    labels.forEach((name, value) -> {
+      if (name.isEmpty() || name.length() > TEXT_LENGTH_MAX || value.length() > TEXT_LENGTH_MAX) {
+        faults.add(
+            new FieldFault(
+                "labels", "a name or value is empty or longer than %d".formatted(TEXT_LENGTH_MAX)));
+      }
+    });
     return List.copyOf(faults);
   }
 

@@ -84,11 +84,10 @@ public record RestoreHistory(
     private boolean holds(NamespaceKey key) {
       return noHolds.stream()
           .filter(noHold -> noHold.matches(key))
-          .allMatch(
-              noHold ->
-                  holds.stream()
-                      .filter(hold -> hold.matches(key))
-                      .anyMatch(hold -> hold.equals(noHold) || !hold.covers(noHold)));
+          .allMatch(noHold ->
+              holds.stream()
+                  .filter(hold -> hold.matches(key))
+                  .anyMatch(hold -> hold.equals(noHold) || !hold.covers(noHold)));
     }
   }
 
@@ -209,21 +208,19 @@ public record RestoreHistory(
     return namespace.isGapless()
         && !namespace.pastUse().neverIssued()
         && restores.stream()
-            .anyMatch(
-                restore ->
-                    restore.epoch() <= epoch
-                        && restore.holds(namespace.key())
-                        && !ResumeRecord.of(view, namespace.key()).isWithin(restore.epoch(), epoch)
-                        && !isSkipped(view, namespace.key(), restore));
+            .anyMatch(restore ->
+                restore.epoch() <= epoch
+                    && restore.holds(namespace.key())
+                    && !ResumeRecord.of(view, namespace.key()).isWithin(restore.epoch(), epoch)
+                    && !isSkipped(view, namespace.key(), restore));
   }
 
   /** Returns whether a skip ended the hold of a restore, before the namespace was resumed. */
   private boolean isSkipped(View view, NamespaceKey key, Restore restore) {
     return skips.stream()
-        .anyMatch(
-            skip ->
-                skip.epoch() >= restore.epoch()
-                    && skip.pattern().matches(key)
-                    && !ResumeRecord.of(view, key).isWithin(restore.epoch(), skip.epoch() + 1));
+        .anyMatch(skip ->
+            skip.epoch() >= restore.epoch()
+                && skip.pattern().matches(key)
+                && !ResumeRecord.of(view, key).isWithin(restore.epoch(), skip.epoch() + 1));
   }
 }

@@ -25,14 +25,13 @@ public final class UnusedSequences {
     List<NamespaceKey> unused = new ArrayList<>();
     backup
         .table(NamespaceRecord.TABLE)
-        .scanAll(
-            (key, namespace) -> {
-              SequenceRule rule = namespace.rule().sequence();
-              if (rule != null && rule.resets() && !namespace.isFrozen()) {
-                unused.add(key);
-              }
-              return true;
-            });
+        .scanAll((key, namespace) -> {
+          SequenceRule rule = namespace.rule().sequence();
+          if (rule != null && rule.resets() && !namespace.isFrozen()) {
+            unused.add(key);
+          }
+          return true;
+        });
     return unused;
   }
 

@@ -170,10 +170,9 @@ record DateOrder(
     return rows.stream()
         .filter(row -> row.number().value() == value && Overwrite.statesDate(row))
         .map(ImportRow::number)
-        .filter(
-            number ->
-                number.label().equals(line.label())
-                    && number.details().series().equals(recorded.series()))
+        .filter(number ->
+            number.label().equals(line.label())
+                && number.details().series().equals(recorded.series()))
         .map(ForeignValue::details)
         .findFirst()
         .orElse(recorded)

@@ -250,18 +250,17 @@ final class ImportRules {
               _ -> new LongSummaryStatistics())
           .accept(number.value());
     }
-    lines.forEach(
-        (line, values) ->
-            EventChain.add(
-                transition,
-                EventRules.actor(transition, envelope),
-                action,
-                command.namespace().value(),
-                EventFacts.values(
-                    line.getFirst(),
-                    new PeriodLabel(line.getLast()),
-                    values.getMin(),
-                    values.getMax(),
-                    values.getCount())));
+    lines.forEach((line, values) ->
+        EventChain.add(
+            transition,
+            EventRules.actor(transition, envelope),
+            action,
+            command.namespace().value(),
+            EventFacts.values(
+                line.getFirst(),
+                new PeriodLabel(line.getLast()),
+                values.getMin(),
+                values.getMax(),
+                values.getCount())));
   }
 }

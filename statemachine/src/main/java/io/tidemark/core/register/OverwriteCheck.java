@@ -30,11 +30,10 @@ record OverwriteCheck(
     if (known.key() == null
         && !overwrite.reason().isEmpty()
         && rows.stream()
-            .anyMatch(
-                row ->
-                    row.transaction().equals(known.transaction())
-                        && !row.reason().isEmpty()
-                        && !row.reason().equals(overwrite.reason()))) {
+            .anyMatch(row ->
+                row.transaction().equals(known.transaction())
+                    && !row.reason().isEmpty()
+                    && !row.reason().equals(overwrite.reason()))) {
       return new Verdict.Conflict(
           "reason",
           "differs between the rows of transaction %s, which has one reason"

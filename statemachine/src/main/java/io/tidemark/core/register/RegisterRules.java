@@ -180,12 +180,11 @@ public final class RegisterRules {
       List<ForeignValue> marks) {
     List<EventText> lines =
         marks.stream()
-            .map(
-                mark ->
-                    new EventText()
-                        .putIfAny("series", mark.details().series())
-                        .putIfAny("period", mark.label().value())
-                        .put("after", mark.value()))
+            .map(mark ->
+                new EventText()
+                    .putIfAny("series", mark.details().series())
+                    .putIfAny("period", mark.label().value())
+                    .put("after", mark.value()))
             .toList();
     EventChain.add(
         transition,

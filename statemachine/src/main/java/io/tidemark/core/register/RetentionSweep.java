@@ -80,11 +80,8 @@ public final class RetentionSweep {
     transition
         .view()
         .table(QUEUE)
-        .scanAll(
-            (key, from) ->
-                key.dueMillis() <= now
-                    && due.add(Map.entry(key, from))
-                    && due.size() < NAMESPACES_MAX);
+        .scanAll((key, from) ->
+            key.dueMillis() <= now && due.add(Map.entry(key, from)) && due.size() < NAMESPACES_MAX);
     RetentionSweep sweep = new RetentionSweep(transition);
     for (Map.Entry<SweepKey, Position> next : due) {
       if (sweep.rowsLeft > 0) {

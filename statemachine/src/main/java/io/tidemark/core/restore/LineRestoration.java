@@ -88,10 +88,9 @@ record LineRestoration(Tables tables, RestoreHistory history, long recordedMilli
     List<NamespaceRecord> frozen = new ArrayList<>();
     tables
         .table(NamespaceRecord.TABLE)
-        .scanAll(
-            (_, namespace) ->
-                (namespace.isFrozen() && !namespace.pastUse().neverIssued())
-                    || frozen.add(namespace.restored()));
+        .scanAll((_, namespace) ->
+            (namespace.isFrozen() && !namespace.pastUse().neverIssued())
+                || frozen.add(namespace.restored()));
     frozen.forEach(
         namespace -> tables.table(NamespaceRecord.TABLE).put(namespace.key(), namespace));
     return frozen;
@@ -129,24 +128,22 @@ record LineRestoration(Tables tables, RestoreHistory history, long recordedMilli
     Map<Long, NamespaceRecord> owners = new HashMap<>();
     tables
         .table(NamespaceRecord.TABLE)
-        .scanAll(
-            (_, namespace) -> {
-              if (namespace.rule().sequence() != null) {
-                owners.put(namespace.number(), namespace);
-              }
-              return true;
-            });
+        .scanAll((_, namespace) -> {
+          if (namespace.rule().sequence() != null) {
+            owners.put(namespace.number(), namespace);
+          }
+          return true;
+        });
     tables
         .table(SeriesRecord.TABLE)
-        .scanAll(
-            (key, series) -> {
-              // Below level 7, a series without a line could outlast a change of kind.
-              NamespaceRecord namespace = owners.get(key.namespaceNumber());
-              if (namespace != null) {
-                owners.put(series.number(), namespace);
-              }
-              return true;
-            });
+        .scanAll((key, series) -> {
+          // Below level 7, a series without a line could outlast a change of kind.
+          NamespaceRecord namespace = owners.get(key.namespaceNumber());
+          if (namespace != null) {
+            owners.put(series.number(), namespace);
+          }
+          return true;
+        });
     return owners;
   }
 

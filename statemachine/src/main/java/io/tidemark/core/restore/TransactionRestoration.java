@@ -53,16 +53,15 @@ final class TransactionRestoration {
     List<Map.Entry<TransactionKey, TransactionRecord>> open = new ArrayList<>();
     tables
         .table(TransactionDeadline.TABLE)
-        .scanAll(
-            (deadline, row) -> {
-              TransactionRecord stored =
-                  tables.table(TransactionRecord.TABLE).get(deadline.transaction());
-              // Those already converted sort after the open ones, and before the ended ones.
-              return stored != null
-                  && stored.state() == TransactionState.OPEN
-                  && open.add(Map.entry(deadline.transaction(), stored))
-                  && open.size() < AT_ONCE_MAX;
-            });
+        .scanAll((deadline, row) -> {
+          TransactionRecord stored =
+              tables.table(TransactionRecord.TABLE).get(deadline.transaction());
+          // Those already converted sort after the open ones, and before the ended ones.
+          return stored != null
+              && stored.state() == TransactionState.OPEN
+              && open.add(Map.entry(deadline.transaction(), stored))
+              && open.size() < AT_ONCE_MAX;
+        });
     return open;
   }
 

@@ -85,11 +85,10 @@ public final class EntryIdempotencyRecords {
   /** Finishes the entry: stores the added records and deletes expired ones. */
   void store(long epoch, long nowMillis) {
     Map<Long, List<IdempotencyBatch.Item>> batches = new TreeMap<>();
-    added.forEach(
-        (key, record) ->
-            batches
-                .computeIfAbsent(record.endMillis(), end -> new ArrayList<>())
-                .add(new IdempotencyBatch.Item(key, record.fingerprint(), record.outcome())));
+    added.forEach((key, record) ->
+        batches
+            .computeIfAbsent(record.endMillis(), end -> new ArrayList<>())
+            .add(new IdempotencyBatch.Item(key, record.fingerprint(), record.outcome())));
     batches.forEach((end, items) -> index.append(end, new IdempotencyBatch(epoch, items)));
     long size = size() - deleteExpired(nowMillis);
     if (size != sizeBefore) {

@@ -131,14 +131,13 @@ public final class IdempotencyIndex {
   private void count(IdempotencyBatch batch, long sign) {
     Map<TenantId, Long> changes = new TreeMap<>();
     batch.items().forEach(item -> changes.merge(item.key().tenant(), sign, Long::sum));
-    changes.forEach(
-        (tenant, change) -> {
-          long size = sizeOf(tenant) + change;
-          if (size == 0) {
-            tenants.delete(tenant);
-          } else {
-            tenants.put(tenant, size);
-          }
-        });
+    changes.forEach((tenant, change) -> {
+      long size = sizeOf(tenant) + change;
+      if (size == 0) {
+        tenants.delete(tenant);
+      } else {
+        tenants.put(tenant, size);
+      }
+    });
   }
 }

@@ -24,11 +24,10 @@ public interface Store extends AutoCloseable {
 
   /** Runs a change as one transaction. */
   default void writeOnly(Consumer<? super Tables> change) {
-    write(
-        tables -> {
-          change.accept(tables);
-          return true;
-        });
+    write(tables -> {
+      change.accept(tables);
+      return true;
+    });
   }
 
   /**

@@ -119,11 +119,10 @@ public final class Transition {
     boolean changedBefore = eventsChanged;
     events = next;
     eventsChanged = true;
-    undo.push(
-        () -> {
-          events = last;
-          eventsChanged = changedBefore;
-        });
+    undo.push(() -> {
+      events = last;
+      eventsChanged = changedBefore;
+    });
   }
 
   /** Commits the current command's changes. */
@@ -186,14 +185,13 @@ public final class Transition {
 
   public void makeCurrent(NodeName node, IncarnationNumber number) {
     IncarnationNumber last = current.put(node, number);
-    undo.push(
-        () -> {
-          if (last == null) {
-            current.remove(node);
-          } else {
-            current.put(node, last);
-          }
-        });
+    undo.push(() -> {
+      if (last == null) {
+        current.remove(node);
+      } else {
+        current.put(node, last);
+      }
+    });
   }
 
   /** Stores the secret if the cluster has none yet. */
@@ -390,11 +388,10 @@ public final class Transition {
     V last = table.exchange(key, value);
     if (last == null) {
       count(id, 1);
-      undo.push(
-          () -> {
-            table.delete(key);
-            count(id, -1);
-          });
+      undo.push(() -> {
+        table.delete(key);
+        count(id, -1);
+      });
     } else {
       undo.push(() -> table.put(key, last));
     }
@@ -418,11 +415,10 @@ public final class Transition {
     Table<K, V> table = tables.table(id);
     table.delete(key);
     count(id, -1);
-    undo.push(
-        () -> {
-          table.put(key, last);
-          count(id, 1);
-        });
+    undo.push(() -> {
+      table.put(key, last);
+      count(id, 1);
+    });
   }
 
   /** Returns the idempotency records. */

@@ -117,9 +117,8 @@ public final class FormerTenant {
   public static EventCommand reassign(Transition transition, EventCommand.RecordDenials report) {
     return new EventCommand.RecordDenials(
         report.refusals().stream()
-            .map(
-                denied ->
-                    isOfFormerTenant(transition, denied) ? inDefault(transition, denied) : denied)
+            .map(denied ->
+                isOfFormerTenant(transition, denied) ? inDefault(transition, denied) : denied)
             .toList());
   }
 

@@ -93,11 +93,10 @@ public final class TransactionAmendments {
     }
     TenantId tenant = number.line().tenant();
     List<TransactionItem> items = new ArrayList<>(known.items());
-    items.replaceAll(
-        item ->
-            item.isNumbered() && item.last(tenant).equals(number)
-                ? item.withDetails(item.numbers().details().withStatedDate(date))
-                : item);
+    items.replaceAll(item ->
+        item.isNumbered() && item.last(tenant).equals(number)
+            ? item.withDetails(item.numbers().details().withStatedDate(date))
+            : item);
     transition.put(
         TransactionRecord.TABLE,
         new TransactionKey(tenant, known.id()),

@@ -125,13 +125,12 @@ public final class TransactionEnds {
       Transition transition, TransactionKey key, TransactionRecord known) {
     return !known.items().isEmpty()
         && known.items().stream()
-            .allMatch(
-                item ->
-                    TransactionItems.namespaceOf(transition, key, item)
-                        .hasExpired(
-                            transition.view(),
-                            known.committed().millis(),
-                            transition.replicatedTimeMillis()));
+            .allMatch(item ->
+                TransactionItems.namespaceOf(transition, key, item)
+                    .hasExpired(
+                        transition.view(),
+                        known.committed().millis(),
+                        transition.replicatedTimeMillis()));
   }
 
   private static void deleteDeadline(

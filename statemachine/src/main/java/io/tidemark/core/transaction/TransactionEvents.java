@@ -18,9 +18,8 @@ public final class TransactionEvents {
     List<EventText> numbers =
         transaction.items().stream()
             .filter(TransactionItem::isAssigned)
-            .map(
-                item ->
-                    new EventText().put("namespace", item.namespace().value()).putAll(ids(item)))
+            .map(item ->
+                new EventText().put("namespace", item.namespace().value()).putAll(ids(item)))
             .toList();
     String action =
         transaction.state() == TransactionState.OPEN

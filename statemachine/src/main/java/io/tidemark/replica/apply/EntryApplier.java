@@ -162,16 +162,15 @@ public final class EntryApplier {
 
   /** Adds each entry's replies to the list, which after a failure shows how far the batch got. */
   private void write(List<DecodedEntry> batch, List<List<Reply>> replies) {
-    live.write(
-        stored ->
-            BatchTables.change(
-                stored,
-                tables -> {
-                  for (DecodedEntry next : batch) {
-                    replies.add(applyCommands(tables, next.position(), next.key(), next.entry()));
-                  }
-                  return replies;
-                }));
+    live.write(stored ->
+        BatchTables.change(
+            stored,
+            tables -> {
+              for (DecodedEntry next : batch) {
+                replies.add(applyCommands(tables, next.position(), next.key(), next.entry()));
+              }
+              return replies;
+            }));
   }
 
   /**
@@ -284,11 +283,10 @@ public final class EntryApplier {
     faults.apply(
         position,
         () -> {
-          live.write(
-              tables -> {
-                change.accept(tables);
-                return position;
-              });
+          live.write(tables -> {
+            change.accept(tables);
+            return position;
+          });
           listener.logged(() -> entry, List.of());
           afterApply(position, 0);
           return position;

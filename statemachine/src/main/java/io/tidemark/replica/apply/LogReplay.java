@@ -57,15 +57,14 @@ public final class LogReplay {
       try {
         for (LogSegment segment : raft.segments()) {
           if (segment.start() <= next && (segment.isOpen() || next <= segment.end())) {
-            segment.forEach(
-                entry -> {
-                  if (entry.getIndex() == wanted[0]
-                      && entry.getIndex() <= lastIndex
-                      && isApplied(entry.getTerm(), entry.getIndex())) {
-                    store.writeOnly(tables -> replay.apply(tables, asApplied(entry, skips)));
-                    wanted[0]++;
-                  }
-                });
+            segment.forEach(entry -> {
+              if (entry.getIndex() == wanted[0]
+                  && entry.getIndex() <= lastIndex
+                  && isApplied(entry.getTerm(), entry.getIndex())) {
+                store.writeOnly(tables -> replay.apply(tables, asApplied(entry, skips)));
+                wanted[0]++;
+              }
+            });
             break;
           }
         }

@@ -81,12 +81,11 @@ public record DataKeyInventory(
 
   private static Set<Optional<WrappedKey>> keysIn(LogSegment segment) throws IOException {
     Set<Optional<WrappedKey>> keys = new HashSet<>();
-    segment.forEach(
-        entry -> {
-          if (entry.hasStateMachineLogEntry()) {
-            keys.add(Optional.ofNullable(LogSegment.keyOf(entry)));
-          }
-        });
+    segment.forEach(entry -> {
+      if (entry.hasStateMachineLogEntry()) {
+        keys.add(Optional.ofNullable(LogSegment.keyOf(entry)));
+      }
+    });
     return keys;
   }
 

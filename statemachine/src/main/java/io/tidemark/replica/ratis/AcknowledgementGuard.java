@@ -135,11 +135,10 @@ final class AcknowledgementGuard {
     CompletableFuture<AppendEntriesReplyProto> reply = member.append(request);
     begun = before.thenCombine(reply.handle((response, thrown) -> null), (earlier, last) -> null);
     var _ = reply.thenRun(appended);
-    return reply.thenCompose(
-        response ->
-            response.getResult() == AppendResult.SUCCESS
-                ? before.thenCompose(nothing -> new Acknowledgement(request, response).outcome())
-                : CompletableFuture.completedFuture(response));
+    return reply.thenCompose(response ->
+        response.getResult() == AppendResult.SUCCESS
+            ? before.thenCompose(nothing -> new Acknowledgement(request, response).outcome())
+            : CompletableFuture.completedFuture(response));
   }
 
   private <T> CompletableFuture<T> track(Request<CompletableFuture<T>> request) throws IOException {
@@ -235,15 +234,14 @@ final class AcknowledgementGuard {
    * @throws IOException if they don't complete in time
    */
   <T> T install(Request<T> chunk) throws IOException {
-    return runExclusively(
-        () -> {
-          drain();
-          try {
-            return chunk.run();
-          } finally {
-            inFlight.release(ALL_PERMITS);
-          }
-        });
+    return runExclusively(() -> {
+      drain();
+      try {
+        return chunk.run();
+      } finally {
+        inFlight.release(ALL_PERMITS);
+      }
+    });
   }
 
   private void drain() throws IOException {

@@ -113,11 +113,10 @@ final class PacedAppender extends GrpcLogAppender {
     leadership.track(this);
     try (catchUp) {
       ScopedValue.where(AppendStreams.CURRENT, streams)
-          .call(
-              () -> {
-                super.run();
-                return true;
-              });
+          .call(() -> {
+            super.run();
+            return true;
+          });
     } finally {
       leadership.untrack(this);
       // The last entries may still arrive, but a follower that hangs would never end the streams.
@@ -188,12 +187,11 @@ final class PacedAppender extends GrpcLogAppender {
         && !isJoining()
         && stagingEnded.compareAndSet(false, true)) {
       // Ratis checks the staging under this lock, and may hold it while it waits for the appender.
-      Thread.startVirtualThread(
-          () -> {
-            synchronized (getServer()) {
-              RatisInternals.write(RatisInternals.FOLLOWER_CAUGHT_UP, getFollower(), true);
-            }
-          });
+      Thread.startVirtualThread(() -> {
+        synchronized (getServer()) {
+          RatisInternals.write(RatisInternals.FOLLOWER_CAUGHT_UP, getFollower(), true);
+        }
+      });
     }
   }
 

@@ -90,14 +90,13 @@ public final class SnapshotWriter {
     if (!writing.compareAndSet(false, true)) {
       return false;
     }
-    submit(
-        () -> {
-          try {
-            take(marker);
-          } finally {
-            writing.set(false);
-          }
-        });
+    submit(() -> {
+      try {
+        take(marker);
+      } finally {
+        writing.set(false);
+      }
+    });
     return true;
   }
 
@@ -109,21 +108,20 @@ public final class SnapshotWriter {
    */
   public CompletableFuture<LogPosition> takeNow(DurabilityMarkerFile marker) {
     CompletableFuture<LogPosition> done = new CompletableFuture<>();
-    submit(
-        () -> {
-          boolean finished = false;
-          try {
-            take(marker);
-            finished = true;
-          } finally {
-            if (finished) {
-              done.complete(storage.position());
-            } else {
-              done.completeExceptionally(
-                  new IOException("the snapshot could not be taken; the node's log says why"));
-            }
-          }
-        });
+    submit(() -> {
+      boolean finished = false;
+      try {
+        take(marker);
+        finished = true;
+      } finally {
+        if (finished) {
+          done.complete(storage.position());
+        } else {
+          done.completeExceptionally(
+              new IOException("the snapshot could not be taken; the node's log says why"));
+        }
+      }
+    });
     return done;
   }
 

@@ -392,12 +392,11 @@ final class AccessRulesTest {
   void theLimitOfTenantsRisesWithTheFeatureLevel() {
     cluster.changeFeatureLevel(FeatureLevel.MANY_TENANTS - 1);
     makeRoot();
-    cluster.corrupt(
-        tables -> {
-          for (int i = 1; i < 8_000; i++) {
-            tables.table(TenantRecord.TABLE).put(new TenantId("t" + i), TenantRecord.BEGINNING);
-          }
-        });
+    cluster.corrupt(tables -> {
+      for (int i = 1; i < 8_000; i++) {
+        tables.table(TenantRecord.TABLE).put(new TenantId("t" + i), TenantRecord.BEGINNING);
+      }
+    });
     Command another = new AccessCommand.PutTenant(new TenantId("shop"), TenantLimits.NONE);
     assertRejected(RejectionReason.LIMIT_REACHED, byRoot(another));
     assertEquals(

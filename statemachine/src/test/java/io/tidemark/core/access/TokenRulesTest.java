@@ -35,12 +35,11 @@ final class TokenRulesTest {
   }
 
   private List<AccessKeyId> known() {
-    return cluster.store.read(
-        view -> {
-          List<AccessKeyId> ids = new ArrayList<>();
-          view.table(SigningKeyRecord.TABLE).scanAll((id, key) -> ids.add(id));
-          return ids;
-        });
+    return cluster.store.read(view -> {
+      List<AccessKeyId> ids = new ArrayList<>();
+      view.table(SigningKeyRecord.TABLE).scanAll((id, key) -> ids.add(id));
+      return ids;
+    });
   }
 
   @Test

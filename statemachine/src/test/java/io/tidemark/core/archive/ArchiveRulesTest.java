@@ -132,11 +132,10 @@ final class ArchiveRulesTest {
       assertEquals(once, cluster.dump());
     }
     List<String> lines = new ArrayList<>();
-    cluster.store.read(
-        view -> {
-          view.table(EventRecord.TABLE).scanAll((_, event) -> lines.add(event.line()));
-          return lines;
-        });
+    cluster.store.read(view -> {
+      view.table(EventRecord.TABLE).scanAll((_, event) -> lines.add(event.line()));
+      return lines;
+    });
     assertEquals(
         List.of("enabled async", "changed sync", "change_requested async", "forced off"),
         lines.stream()

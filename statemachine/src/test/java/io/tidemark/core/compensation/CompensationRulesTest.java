@@ -136,16 +136,13 @@ final class CompensationRulesTest {
 
   /** The steps that are next to be called. */
   private List<Integer> due() {
-    return cluster.store.read(
-        view -> {
-          List<Integer> steps = new ArrayList<>();
-          view.table(CompensationTurn.TABLE)
-              .scanAll(
-                  (turn, row) ->
-                      turn.dueMillis() <= cluster.nowMillis()
-                          && steps.add(turn.compensation().step()));
-          return steps;
-        });
+    return cluster.store.read(view -> {
+      List<Integer> steps = new ArrayList<>();
+      view.table(CompensationTurn.TABLE)
+          .scanAll((turn, row) ->
+              turn.dueMillis() <= cluster.nowMillis() && steps.add(turn.compensation().step()));
+      return steps;
+    });
   }
 
   private long dead() {
@@ -408,35 +405,34 @@ final class CompensationRulesTest {
     voidTransaction("undone");
     storedAfter(n1, new BeginCall(undone, 2, 1));
     // Its deadline has passed, but no command has expired it yet.
-    cluster.corrupt(
-        tables -> {
-          ClusterRecord now = tables.cluster();
-          tables.putCluster(
-              new ClusterRecord(
-                  now.clusterId(),
-                  now.epoch(),
-                  now.featureLevel(),
-                  now.applied(),
-                  now.replicatedTimeMillis() + MINUTE,
-                  now.nextIncarnation(),
-                  now.nextNamespaceNumber(),
-                  now.rows(),
-                  now.rowsMax(),
-                  now.members(),
-                  now.clockMillis(),
-                  now.current(),
-                  now.secret(),
-                  now.lineage(),
-                  now.floor()));
-          new Restoration(
-                  RepeatedRestoreTest.NEW,
-                  100,
-                  10,
-                  new Cutoff(cluster.nowMillis() + MINUTE, 1_000),
-                  new RootKey(ROOT, SecretHash.of("s")),
-                  NamespaceBounds.NONE)
-              .applyTo(tables);
-        });
+    cluster.corrupt(tables -> {
+      ClusterRecord now = tables.cluster();
+      tables.putCluster(
+          new ClusterRecord(
+              now.clusterId(),
+              now.epoch(),
+              now.featureLevel(),
+              now.applied(),
+              now.replicatedTimeMillis() + MINUTE,
+              now.nextIncarnation(),
+              now.nextNamespaceNumber(),
+              now.rows(),
+              now.rowsMax(),
+              now.members(),
+              now.clockMillis(),
+              now.current(),
+              now.secret(),
+              now.lineage(),
+              now.floor()));
+      new Restoration(
+              RepeatedRestoreTest.NEW,
+              100,
+              10,
+              new Cutoff(cluster.nowMillis() + MINUTE, 1_000),
+              new RootKey(ROOT, SecretHash.of("s")),
+              NamespaceBounds.NONE)
+          .applyTo(tables);
+    });
     cluster.changeVoters("n1", "n2", "n3");
     TestProcess after = cluster.start("n1");
     cluster.start("n2");

@@ -130,10 +130,9 @@ final class IdempotencyRulesTest {
 
   private boolean isRefused(TenantId tenant, long size, long own) {
     return cluster
-        .find(
-            view ->
-                IdempotencyRules.refusal(
-                    view, tenant, IdempotencyBatch.TABLE.userRowsMax() - size, own))
+        .find(view ->
+            IdempotencyRules.refusal(
+                view, tenant, IdempotencyBatch.TABLE.userRowsMax() - size, own))
         .isPresent();
   }
 
@@ -143,11 +142,10 @@ final class IdempotencyRulesTest {
     assertFalse(isRefused(TenantId.DEFAULT, all - 1, all - 1));
     assertTrue(isRefused(TenantId.DEFAULT, all, 1));
     TenantId acme = new TenantId("acme");
-    cluster.corrupt(
-        tables ->
-            tables
-                .table(TenantRecord.TABLE)
-                .put(acme, new TenantRecord(acme, TenantLimits.NONE, 0, 0, 0, 0)));
+    cluster.corrupt(tables ->
+        tables
+            .table(TenantRecord.TABLE)
+            .put(acme, new TenantRecord(acme, TenantLimits.NONE, 0, 0, 0, 0)));
     assertTrue(isRefused(TenantId.DEFAULT, all / 2, all / 2));
     assertFalse(isRefused(TenantId.DEFAULT, all / 2, all / 2 - 1));
   }
@@ -199,12 +197,11 @@ final class IdempotencyRulesTest {
     EventHead events = cluster.find(EventHead::of).orElseThrow();
     List<String> returned =
         cluster
-            .find(
-                view ->
-                    LongStream.range(events.first(), events.next())
-                        .mapToObj(number -> view.table(EventRecord.TABLE).get(number).line())
-                        .filter(line -> line.contains("ref.erased"))
-                        .toList())
+            .find(view ->
+                LongStream.range(events.first(), events.next())
+                    .mapToObj(number -> view.table(EventRecord.TABLE).get(number).line())
+                    .filter(line -> line.contains("ref.erased"))
+                    .toList())
             .orElseThrow();
     assertEquals(1, returned.size(), returned::toString);
     assertTrue(returned.getFirst().contains("\"number\":\"1\""), returned::toString);

@@ -42,11 +42,10 @@ final class EventRulesTest {
 
   private List<EventRecord> events() {
     List<EventRecord> events = new ArrayList<>();
-    cluster.store.read(
-        view -> {
-          view.table(EventRecord.TABLE).scanAll((number, event) -> events.add(event));
-          return events;
-        });
+    cluster.store.read(view -> {
+      view.table(EventRecord.TABLE).scanAll((number, event) -> events.add(event));
+      return events;
+    });
     return events;
   }
 
@@ -222,11 +221,9 @@ final class EventRulesTest {
                 "with a secret", ClusterSecret.of(new byte[ClusterSecret.BYTES]))));
     EventRecord last = last();
     String id = "00000000-0000-4000-8000-000000000001";
-    cluster.store.writeOnly(
-        tables ->
-            new Restoration(
-                    id, 0, 0, new Cutoff(cluster.nowMillis(), 0), null, NamespaceBounds.NONE)
-                .applyTo(tables));
+    cluster.store.writeOnly(tables ->
+        new Restoration(id, 0, 0, new Cutoff(cluster.nowMillis(), 0), null, NamespaceBounds.NONE)
+            .applyTo(tables));
     assertEquals("cluster.restored " + id, actionAndObject(last()));
     assertEquals(EventChain.hash(last.line()), field(last(), "prev"));
     assertEquals(TestCluster.ID, field(last(), "from"));

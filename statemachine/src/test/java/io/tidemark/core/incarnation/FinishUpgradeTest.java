@@ -83,11 +83,10 @@ final class FinishUpgradeTest {
 
   private List<String> upgradeEvents() {
     List<String> lines = new ArrayList<>();
-    cluster.store.read(
-        view -> {
-          view.table(EventRecord.TABLE).scanAll((_, event) -> lines.add(event.line()));
-          return lines;
-        });
+    cluster.store.read(view -> {
+      view.table(EventRecord.TABLE).scanAll((_, event) -> lines.add(event.line()));
+      return lines;
+    });
     return lines.stream().filter(line -> line.contains("cluster.upgraded")).toList();
   }
 }

@@ -271,10 +271,9 @@ class IssuerRulesTest {
     SortedMap<NodeName, Long> clocks = new TreeMap<>();
     before.voters().forEach(voter -> clocks.put(voter, ahead));
     List<Reply> replies =
-        cluster.store.write(
-            tables ->
-                ReplicatedState.apply(
-                    tables, cluster.nextPosition(), new Entry(List.of(envelope), clocks)));
+        cluster.store.write(tables ->
+            ReplicatedState.apply(
+                tables, cluster.nextPosition(), new Entry(List.of(envelope), clocks)));
     assertInstanceOf(LineOutcome.RangeReserved.class, replies.getFirst().outcome());
     issuer.proposeAt(ahead, new IssuerCommand.Renew());
     assertEquals(before.replicatedTimeMillis(), cluster.cluster().replicatedTimeMillis());
@@ -412,19 +411,17 @@ class IssuerRulesTest {
     startAndKill(starts - 100);
     long minutes = cluster.nowMillis() / 60_000 - minute;
     sizes()
-        .forEach(
-            (table, size) -> {
-              Size before = Objects.requireNonNull(hundred.get(table));
-              if (table.equals(EventRecord.TABLE.name())) {
-                // The audit log has one event per minute with reservations, from any node.
-                assertTrue(size.rows() - before.rows() <= minutes, size::toString);
-              } else {
-                assertEquals(before.rows(), size.rows(), table);
-                // Larger values and incarnation numbers take a few more bytes in each row.
-                assertTrue(
-                    size.bytes() <= before.bytes() + 8 * size.rows(), table + " has " + size);
-              }
-            });
+        .forEach((table, size) -> {
+          Size before = Objects.requireNonNull(hundred.get(table));
+          if (table.equals(EventRecord.TABLE.name())) {
+            // The audit log has one event per minute with reservations, from any node.
+            assertTrue(size.rows() - before.rows() <= minutes, size::toString);
+          } else {
+            assertEquals(before.rows(), size.rows(), table);
+            // Larger values and incarnation numbers take a few more bytes in each row.
+            assertTrue(size.bytes() <= before.bytes() + 8 * size.rows(), table + " has " + size);
+          }
+        });
   }
 
   /** Starts issuers under new names, 20 a minute. Half of them leave, and the others are killed. */
@@ -453,14 +450,12 @@ class IssuerRulesTest {
   }
 
   private <K extends Comparable<? super K>, V> Size sizeOf(TableEncoding<K, V> table) {
-    return cluster.store.read(
-        view -> {
-          List<Integer> lengths = new ArrayList<>();
-          view.table(table.id())
-              .scanAll(
-                  (key, row) ->
-                      lengths.add(table.encodeKey(key).length + table.encode(row).length));
-          return new Size(lengths.size(), lengths.stream().mapToLong(Integer::longValue).sum());
-        });
+    return cluster.store.read(view -> {
+      List<Integer> lengths = new ArrayList<>();
+      view.table(table.id())
+          .scanAll(
+              (key, row) -> lengths.add(table.encodeKey(key).length + table.encode(row).length));
+      return new Size(lengths.size(), lengths.stream().mapToLong(Integer::longValue).sum());
+    });
   }
 }

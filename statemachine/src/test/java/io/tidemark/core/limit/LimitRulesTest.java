@@ -78,11 +78,10 @@ final class LimitRulesTest {
 
   private List<String> limitEvents() {
     List<String> lines = new ArrayList<>();
-    cluster.store.read(
-        view -> {
-          view.table(EventRecord.TABLE).scanAll((_, event) -> lines.add(event.line()));
-          return lines;
-        });
+    cluster.store.read(view -> {
+      view.table(EventRecord.TABLE).scanAll((_, event) -> lines.add(event.line()));
+      return lines;
+    });
     return lines.stream().filter(line -> line.contains("limits.changed")).toList();
   }
 

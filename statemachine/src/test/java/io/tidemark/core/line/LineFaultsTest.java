@@ -79,22 +79,20 @@ final class LineFaultsTest {
     @Test
     void aMissingMarkWithRangesOnRecordHaltsTheNode() {
       n1.reserve(orders, 10);
-      cluster.corrupt(
-          tables -> {
-            tables.table(LineRecord.TABLE).delete(line);
-            tables.table(NamespaceRecord.TABLE).put(orders.key(), orders);
-          });
+      cluster.corrupt(tables -> {
+        tables.table(LineRecord.TABLE).delete(line);
+        tables.table(NamespaceRecord.TABLE).put(orders.key(), orders);
+      });
       assertHalts(n1.envelope(1, reserveCommand(orders, 1, 1)));
     }
 
     @Test
     void aMissingMarkInANamespaceThatHasReservedValuesHaltsTheNode() {
       n1.reserve(orders, 10);
-      cluster.corrupt(
-          tables -> {
-            tables.table(LineRecord.TABLE).delete(line);
-            tables.table(RangeRecord.TABLE).delete(new RangeKey(line, 1));
-          });
+      cluster.corrupt(tables -> {
+        tables.table(LineRecord.TABLE).delete(line);
+        tables.table(RangeRecord.TABLE).delete(new RangeKey(line, 1));
+      });
       assertHalts(n1.envelope(1, reserveCommand(orders, 1, 1)));
       assertHalts(
           n1.envelope(1, TestCommands.raiseHighWaterMark(orders.name(), PeriodLabel.NONE, 50)));
@@ -103,21 +101,15 @@ final class LineFaultsTest {
     @Test
     void countedRangesThatAreMissingHaltTheNode() {
       n1.reserve(orders, 10);
-      cluster.corrupt(
-          tables -> {
-            tables
-                .table(LineRecord.TABLE)
-                .put(
-                    line,
-                    new LineRecord(
-                        11,
-                        10,
-                        RangeHistory.RANGES_KEPT_MAX,
-                        0,
-                        n1.incarnation(),
-                        TimeWindow.EMPTY));
-            tables.table(RangeRecord.TABLE).delete(new RangeKey(line, 1));
-          });
+      cluster.corrupt(tables -> {
+        tables
+            .table(LineRecord.TABLE)
+            .put(
+                line,
+                new LineRecord(
+                    11, 10, RangeHistory.RANGES_KEPT_MAX, 0, n1.incarnation(), TimeWindow.EMPTY));
+        tables.table(RangeRecord.TABLE).delete(new RangeKey(line, 1));
+      });
       assertHalts(n1.envelope(1, reserveCommand(orders, 1, 1)));
     }
 

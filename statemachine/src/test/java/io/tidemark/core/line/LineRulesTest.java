@@ -119,11 +119,10 @@ final class LineRulesTest {
     @Test
     void theNamespaceOfAnotherTenantIsUnknown() {
       TenantId acme = new TenantId("acme");
-      cluster.store.writeOnly(
-          tables ->
-              tables
-                  .table(TenantRecord.TABLE)
-                  .put(acme, new TenantRecord(acme, TenantLimits.NONE, 0, 0, 0, 0)));
+      cluster.store.writeOnly(tables ->
+          tables
+              .table(TenantRecord.TABLE)
+              .put(acme, new TenantRecord(acme, TenantLimits.NONE, 0, 0, 0, 0)));
       Envelope foreign =
           new Envelope(
               n1.node(),

@@ -349,12 +349,11 @@ class PeriodRulesTest extends DailyOrders {
   private int ranges() {
     AtomicInteger count = new AtomicInteger();
     LineKey first = new LineKey(new TenantId("0"), 1, PeriodLabel.NONE);
-    cluster.find(
-        view -> {
-          view.table(RangeRecord.TABLE)
-              .scan(new RangeKey(first, 0), (key, range) -> count.incrementAndGet() > 0);
-          return null;
-        });
+    cluster.find(view -> {
+      view.table(RangeRecord.TABLE)
+          .scan(new RangeKey(first, 0), (key, range) -> count.incrementAndGet() > 0);
+      return null;
+    });
     return count.get();
   }
 }

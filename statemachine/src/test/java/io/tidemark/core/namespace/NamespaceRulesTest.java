@@ -111,11 +111,10 @@ final class NamespaceRulesTest {
               1,
               TestCommands.putNamespace(ORDERS, NamespaceRule.of(Kind.ULID), absent()));
       TestCluster.assertRejected(RejectionReason.TENANT_NOT_FOUND, cluster.apply(theirs).outcome());
-      cluster.store.writeOnly(
-          tables ->
-              tables
-                  .table(TenantRecord.TABLE)
-                  .put(acme, new TenantRecord(acme, TenantLimits.NONE, 0, 0, 0, 0)));
+      cluster.store.writeOnly(tables ->
+          tables
+              .table(TenantRecord.TABLE)
+              .put(acme, new TenantRecord(acme, TenantLimits.NONE, 0, 0, 0, 0)));
       NamespaceOutcome.NamespacePut put =
           assertInstanceOf(NamespaceOutcome.NamespacePut.class, cluster.apply(theirs).outcome());
       assertTrue(put.created());
@@ -403,9 +402,8 @@ final class NamespaceRulesTest {
 
   private NamespaceRecord stored() {
     return cluster
-        .find(
-            view ->
-                view.table(NamespaceRecord.TABLE).get(new NamespaceKey(TenantId.DEFAULT, ORDERS)))
+        .find(view ->
+            view.table(NamespaceRecord.TABLE).get(new NamespaceKey(TenantId.DEFAULT, ORDERS)))
         .orElseThrow();
   }
 

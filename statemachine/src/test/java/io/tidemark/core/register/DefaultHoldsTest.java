@@ -104,10 +104,8 @@ final class DefaultHoldsTest {
     assertFalse(resume("*/*", false));
 
     requestsThatMayBeRetries()
-        .forEach(
-            request ->
-                assertFalse(
-                    cluster.propose(request) instanceof Outcome.Rejected, request::toString));
+        .forEach(request ->
+            assertFalse(cluster.propose(request) instanceof Outcome.Rejected, request::toString));
     assertEquals(1, cluster.events("cluster.resumed").size());
     cluster.refused(NAMESPACE_HELD, cluster.bind(INVOICES, "lost"));
   }

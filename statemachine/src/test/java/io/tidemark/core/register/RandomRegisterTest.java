@@ -337,10 +337,9 @@ final class RandomRegisterTest {
             cluster.propose(cluster.importing(namespace, rows)));
         List<ForeignValue> marks =
             lostMarks.entrySet().stream()
-                .filter(
-                    lost ->
-                        lost.getKey().namespace().equals(namespace)
-                            && lost.getValue() > cluster.mark(lost.getKey()))
+                .filter(lost ->
+                    lost.getKey().namespace().equals(namespace)
+                        && lost.getValue() > cluster.mark(lost.getKey()))
                 .map(lost -> lost.getKey().value(lost.getValue() - stepOf(lost.getKey())))
                 .toList();
         assertEquals(holds.contains(namespace), cluster.resume(namespace, marks));
@@ -382,37 +381,34 @@ final class RandomRegisterTest {
     private void checkAccounting(Line line) {
       NamespaceRecord namespace = cluster.namespace(line.namespace());
       long step = stepOf(line);
-      cluster.read(
-          view -> {
-            LineKey key = Lines.key(view, namespace, line.series(), line.label());
-            LineRecord stored = key == null ? null : view.table(LineRecord.TABLE).get(key);
-            if (key == null || stored == null) {
-              return false;
-            }
-            Map<Long, GapRecord.Cause> gaps = new HashMap<>();
-            view.table(GapRecord.TABLE)
-                .scanGroup(
-                    new RangeKey(key, 0),
-                    at -> at.line().equals(key),
-                    (at, gap) -> {
-                      for (long value = at.first(); value < gap.end(); value += step) {
-                        assertNull(gaps.put(value, gap.cause()), "gaps overlap at " + value);
-                      }
-                      return true;
-                    });
-            for (long value = 1; value < stored.highWaterMark(); value += step) {
-              Document document = Register.byValue(view, namespace, key, value);
-              GapRecord.Cause gap = gaps.remove(value);
-              String where = value + " of " + line;
-              assertEquals(document != null && !document.cancelled(), gap == null, where);
-              assertEquals(
-                  document != null && document.cancelled(),
-                  gap == GapRecord.Cause.CANCELLED,
-                  where);
-            }
-            assertEquals(Map.of(), gaps, "gaps above the mark");
-            return true;
-          });
+      cluster.read(view -> {
+        LineKey key = Lines.key(view, namespace, line.series(), line.label());
+        LineRecord stored = key == null ? null : view.table(LineRecord.TABLE).get(key);
+        if (key == null || stored == null) {
+          return false;
+        }
+        Map<Long, GapRecord.Cause> gaps = new HashMap<>();
+        view.table(GapRecord.TABLE)
+            .scanGroup(
+                new RangeKey(key, 0),
+                at -> at.line().equals(key),
+                (at, gap) -> {
+                  for (long value = at.first(); value < gap.end(); value += step) {
+                    assertNull(gaps.put(value, gap.cause()), "gaps overlap at " + value);
+                  }
+                  return true;
+                });
+        for (long value = 1; value < stored.highWaterMark(); value += step) {
+          Document document = Register.byValue(view, namespace, key, value);
+          GapRecord.Cause gap = gaps.remove(value);
+          String where = value + " of " + line;
+          assertEquals(document != null && !document.cancelled(), gap == null, where);
+          assertEquals(
+              document != null && document.cancelled(), gap == GapRecord.Cause.CANCELLED, where);
+        }
+        assertEquals(Map.of(), gaps, "gaps above the mark");
+        return true;
+      });
     }
 
     private <T> T oneOf(List<T> choices) {

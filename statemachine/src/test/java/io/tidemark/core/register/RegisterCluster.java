@@ -149,10 +149,9 @@ final class RegisterCluster {
   }
 
   private void start(int level) {
-    store.writeOnly(
-        tables ->
-            ReplicatedState.changeMembers(
-                tables, new LogPosition(1, ++index), Membership.ofVoters(Set.of(NODE))));
+    store.writeOnly(tables ->
+        ReplicatedState.changeMembers(
+            tables, new LogPosition(1, ++index), Membership.ofVoters(Set.of(NODE))));
     incarnation = IncarnationNumber.NONE;
     Command register =
         new IncarnationCommand.RegisterIncarnation(
@@ -344,55 +343,52 @@ final class RegisterCluster {
   /** Returns the line's mark, or where it would start. */
   long mark(Line line) {
     NamespaceRecord namespace = namespace(line.namespace());
-    return read(
-        view -> {
-          LineKey key = Lines.key(view, namespace, line.series(), line.label());
-          LineRecord stored = key == null ? null : view.table(LineRecord.TABLE).get(key);
-          return stored == null
-              ? Lines.firstValue(view, namespace, line.label(), line.period())
-              : stored.highWaterMark();
-        });
+    return read(view -> {
+      LineKey key = Lines.key(view, namespace, line.series(), line.label());
+      LineRecord stored = key == null ? null : view.table(LineRecord.TABLE).get(key);
+      return stored == null
+          ? Lines.firstValue(view, namespace, line.label(), line.period())
+          : stored.highWaterMark();
+    });
   }
 
   List<Document> documents(String name) {
     NamespaceRecord namespace = namespace(name);
-    return read(
-        view -> {
-          List<Document> documents = new ArrayList<>();
-          Register.scan(
-              view,
-              namespace,
-              null,
-              null,
-              Position.START,
-              (_, document) -> document == null || documents.add(document));
-          return documents;
-        });
+    return read(view -> {
+      List<Document> documents = new ArrayList<>();
+      Register.scan(
+          view,
+          namespace,
+          null,
+          null,
+          Position.START,
+          (_, document) -> document == null || documents.add(document));
+      return documents;
+    });
   }
 
   /** Lists the documents backward, in pages of this many rows. */
   List<Document> newestFirst(String name, int pageRows) {
     NamespaceRecord namespace = namespace(name);
-    return read(
-        view -> {
-          List<Document> documents = new ArrayList<>();
-          List<Position> page = new ArrayList<>(List.of(Position.END));
-          do {
-            Position from = page.getLast();
-            page.clear();
-            Register.scanBackward(
-                view,
-                namespace,
-                null,
-                null,
-                from,
-                (position, document) ->
-                    page.add(position)
-                        && page.size() <= pageRows
-                        && (document == null || documents.add(document)));
-          } while (page.size() > pageRows);
-          return documents;
-        });
+    return read(view -> {
+      List<Document> documents = new ArrayList<>();
+      List<Position> page = new ArrayList<>(List.of(Position.END));
+      do {
+        Position from = page.getLast();
+        page.clear();
+        Register.scanBackward(
+            view,
+            namespace,
+            null,
+            null,
+            from,
+            (position, document) ->
+                page.add(position)
+                    && page.size() <= pageRows
+                    && (document == null || documents.add(document)));
+      } while (page.size() > pageRows);
+      return documents;
+    });
   }
 
   Command byKey(Line line, String key, int count) {
@@ -412,12 +408,11 @@ final class RegisterCluster {
 
   /** Returns all records of a table. */
   <K extends Comparable<? super K>, V> List<V> records(TableId<K, V> table) {
-    return read(
-        view -> {
-          List<V> records = new ArrayList<>();
-          view.table(table).scanAll((_, record) -> records.add(record));
-          return records;
-        });
+    return read(view -> {
+      List<V> records = new ArrayList<>();
+      view.table(table).scanAll((_, record) -> records.add(record));
+      return records;
+    });
   }
 
   List<String> events(String action) {

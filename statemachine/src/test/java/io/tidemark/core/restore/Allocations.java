@@ -50,16 +50,15 @@ final class Allocations {
   void window(WorkerKey worker, TimeWindow window, IncarnationNumber owner) {
     Map<TimeWindow, IncarnationNumber> before =
         windows.computeIfAbsent(worker, key -> new HashMap<>());
-    before.forEach(
-        (other, holder) -> {
-          boolean same = other.equals(window) && holder.equals(owner);
-          if (!same
-              && window.startMillis() < other.endMillis()
-              && other.startMillis() < window.endMillis()) {
-            throw new DuplicateAllocationException(
-                "%s of %s overlaps %s".formatted(window, worker, other));
-          }
-        });
+    before.forEach((other, holder) -> {
+      boolean same = other.equals(window) && holder.equals(owner);
+      if (!same
+          && window.startMillis() < other.endMillis()
+          && other.startMillis() < window.endMillis()) {
+        throw new DuplicateAllocationException(
+            "%s of %s overlaps %s".formatted(window, worker, other));
+      }
+    });
     before.put(window, owner);
   }
 

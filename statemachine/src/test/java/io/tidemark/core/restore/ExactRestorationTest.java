@@ -76,11 +76,8 @@ final class ExactRestorationTest {
   private Map<String, String> rowsThatMustStay() {
     Map<String, String> rows = cluster.dump();
     rows.keySet()
-        .removeIf(
-            key ->
-                key.startsWith("event")
-                    || key.startsWith("archive")
-                    || key.startsWith("time_step"));
+        .removeIf(key ->
+            key.startsWith("event") || key.startsWith("archive") || key.startsWith("time_step"));
     return rows;
   }
 

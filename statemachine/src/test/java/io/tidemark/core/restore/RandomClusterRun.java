@@ -125,10 +125,9 @@ final class RandomClusterRun {
     this.allocations = allocations;
     this.nowMillis = nowMillis;
     this.usedBefore = allocations.names();
-    store.writeOnly(
-        tables ->
-            ReplicatedState.changeMembers(
-                tables, next(tables), Membership.ofVoters(Set.copyOf(NODES))));
+    store.writeOnly(tables ->
+        ReplicatedState.changeMembers(
+            tables, next(tables), Membership.ofVoters(Set.copyOf(NODES))));
     NODES.forEach(this::register);
   }
 
@@ -309,11 +308,9 @@ final class RandomClusterRun {
 
   private @Nullable NamespaceRecord run(NamespaceName name) {
     return store
-        .read(
-            view ->
-                Optional.ofNullable(
-                    view.table(NamespaceRecord.TABLE)
-                        .get(new NamespaceKey(TenantId.DEFAULT, name))))
+        .read(view ->
+            Optional.ofNullable(
+                view.table(NamespaceRecord.TABLE).get(new NamespaceKey(TenantId.DEFAULT, name))))
         .filter(namespace -> !namespace.deleted())
         .orElse(null);
   }

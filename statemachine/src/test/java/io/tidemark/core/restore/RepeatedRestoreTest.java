@@ -166,9 +166,8 @@ public class RepeatedRestoreTest {
     switch (mistake) {
       case NONE -> {}
       case MARKS_NOT_RAISED ->
-          store.writeOnly(
-              tables ->
-                  marks.forEach((key, line) -> tables.table(LineRecord.TABLE).put(key, line)));
+          store.writeOnly(tables ->
+              marks.forEach((key, line) -> tables.table(LineRecord.TABLE).put(key, line)));
       case NO_FLOOR_FOR_UNSEEN_LINES ->
           put(store, right, new EpochFloor(0, floor.timeMillis(), true));
       case FLOOR_OF_THE_LAST_RESTORE_ONLY ->
@@ -190,10 +189,9 @@ public class RepeatedRestoreTest {
   }
 
   static void put(Store store, ClusterRecord record, EpochFloor floor) {
-    store.writeOnly(
-        tables ->
-            tables.putCluster(
-                with(record, record.nextIncarnation(), record.nextNamespaceNumber(), floor)));
+    store.writeOnly(tables ->
+        tables.putCluster(
+            with(record, record.nextIncarnation(), record.nextNamespaceNumber(), floor)));
   }
 
   private static ClusterRecord with(
@@ -217,15 +215,14 @@ public class RepeatedRestoreTest {
   }
 
   static Map<LineKey, LineRecord> lines(Store store) {
-    return store.read(
-        view -> {
-          Map<LineKey, LineRecord> lines = new TreeMap<>();
-          view.table(LineRecord.TABLE)
-              .scan(
-                  new LineKey(new TenantId("0"), 1, PeriodLabel.NONE),
-                  (key, line) -> lines.put(key, line) == null);
-          return lines;
-        });
+    return store.read(view -> {
+      Map<LineKey, LineRecord> lines = new TreeMap<>();
+      view.table(LineRecord.TABLE)
+          .scan(
+              new LineKey(new TenantId("0"), 1, PeriodLabel.NONE),
+              (key, line) -> lines.put(key, line) == null);
+      return lines;
+    });
   }
 
   private static Path temporary() {

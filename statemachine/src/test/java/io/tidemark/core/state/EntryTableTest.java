@@ -75,14 +75,13 @@ final class EntryTableTest {
     MemoryStore store = new MemoryStore();
     store.writeOnly(tables -> ReplicatedState.begin(tables, TestCluster.ID));
     for (int entry = 0; entry < 100; entry++) {
-      store.writeOnly(
-          tables -> {
-            EntryTables changing = new EntryTables(tables);
-            for (int number = 0; number < 60; number++) {
-              step(changing.table(PERSONS), number);
-            }
-            changing.store(tables.cluster(), 0);
-          });
+      store.writeOnly(tables -> {
+        EntryTables changing = new EntryTables(tables);
+        for (int number = 0; number < 60; number++) {
+          step(changing.table(PERSONS), number);
+        }
+        changing.store(tables.cluster(), 0);
+      });
       assertEquals(expectedRows("", KEYS), store.read(view -> rows(view.table(PERSONS), "", KEYS)));
     }
   }
@@ -91,14 +90,13 @@ final class EntryTableTest {
   @ValueSource(strings = {"", "kB"})
   void aRowThatWasReadIsNotFoundAfterItIsDeleted(String from) {
     MemoryStore store = new MemoryStore();
-    store.writeOnly(
-        tables -> {
-          EntryTable<String, PersonRecord> table = new EntryTables(tables).table(PERSONS);
-          table.put("kC", new PersonRecord("1", null));
-          assertEquals(1, rows(table, from, 1).size());
-          table.delete("kC");
-          assertEquals(List.of(), rows(table, from, 1));
-          assertNull(table.get("kC"));
-        });
+    store.writeOnly(tables -> {
+      EntryTable<String, PersonRecord> table = new EntryTables(tables).table(PERSONS);
+      table.put("kC", new PersonRecord("1", null));
+      assertEquals(1, rows(table, from, 1).size());
+      table.delete("kC");
+      assertEquals(List.of(), rows(table, from, 1));
+      assertNull(table.get("kC"));
+    });
   }
 }

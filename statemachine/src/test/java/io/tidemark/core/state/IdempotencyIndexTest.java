@@ -22,20 +22,19 @@ final class IdempotencyIndexTest {
 
   @Test
   void aKeyThatIsUsedAgainSurvivesTheDeletionOfItsFirstBatch() {
-    store.writeOnly(
-        tables -> {
-          IdempotencyIndex index = new IdempotencyIndex(tables);
-          index.append(7, batch(key(ACME, "a"), key(ACME, "b")));
-          index.append(9, batch(key(ACME, "a"), key(TenantId.DEFAULT, "a")));
-          assertEquals(3, index.sizeOf(ACME));
-          assertEquals(0, index.deleteFirstIfExpired(6));
-          assertEquals(2, index.deleteFirstIfExpired(7));
-          assertEquals(0, index.deleteFirstIfExpired(8));
-          assertEquals(9, index.get(key(ACME, "a")).endMillis());
-          assertNull(index.get(key(ACME, "b")));
-          assertEquals(1, index.sizeOf(ACME));
-          assertEquals(1, index.sizeOf(TenantId.DEFAULT));
-        });
+    store.writeOnly(tables -> {
+      IdempotencyIndex index = new IdempotencyIndex(tables);
+      index.append(7, batch(key(ACME, "a"), key(ACME, "b")));
+      index.append(9, batch(key(ACME, "a"), key(TenantId.DEFAULT, "a")));
+      assertEquals(3, index.sizeOf(ACME));
+      assertEquals(0, index.deleteFirstIfExpired(6));
+      assertEquals(2, index.deleteFirstIfExpired(7));
+      assertEquals(0, index.deleteFirstIfExpired(8));
+      assertEquals(9, index.get(key(ACME, "a")).endMillis());
+      assertNull(index.get(key(ACME, "b")));
+      assertEquals(1, index.sizeOf(ACME));
+      assertEquals(1, index.sizeOf(TenantId.DEFAULT));
+    });
   }
 
   /**
@@ -43,27 +42,24 @@ final class IdempotencyIndexTest {
    */
   @Test
   void noRowRemainsAfterTheLastBatch() {
-    store.writeOnly(
-        tables -> {
-          IdempotencyIndex index = new IdempotencyIndex(tables);
-          index.append(7, batch(key(ACME, "a")));
-          assertEquals(1, index.deleteFirstIfExpired(7));
-          Schema.CURRENT
-              .stored()
-              .forEach(
-                  table -> assertEquals(0, tables.table(table.id()).rows(), table.id().name()));
-        });
+    store.writeOnly(tables -> {
+      IdempotencyIndex index = new IdempotencyIndex(tables);
+      index.append(7, batch(key(ACME, "a")));
+      assertEquals(1, index.deleteFirstIfExpired(7));
+      Schema.CURRENT
+          .stored()
+          .forEach(table -> assertEquals(0, tables.table(table.id()).rows(), table.id().name()));
+    });
   }
 
   @Test
   void aMissingBatchIsAFaultAndNotAnUnknownRequest() {
-    store.writeOnly(
-        tables -> {
-          IdempotencyIndex index = new IdempotencyIndex(tables);
-          index.append(7, batch(key(ACME, "a")));
-          tables.table(IdempotencyBatch.TABLE).delete(7L);
-          assertThrows(BrokenInvariantException.class, () -> index.get(key(ACME, "a")));
-        });
+    store.writeOnly(tables -> {
+      IdempotencyIndex index = new IdempotencyIndex(tables);
+      index.append(7, batch(key(ACME, "a")));
+      tables.table(IdempotencyBatch.TABLE).delete(7L);
+      assertThrows(BrokenInvariantException.class, () -> index.get(key(ACME, "a")));
+    });
   }
 
   private static IdempotencyRecordKey key(TenantId tenant, String name) {
@@ -74,10 +70,9 @@ final class IdempotencyIndexTest {
     return new IdempotencyBatch(
         1,
         Stream.of(keys)
-            .map(
-                key ->
-                    new IdempotencyBatch.Item(
-                        key, RequestHash.LOWEST, new IncarnationOutcome.ClockReported()))
+            .map(key ->
+                new IdempotencyBatch.Item(
+                    key, RequestHash.LOWEST, new IncarnationOutcome.ClockReported()))
             .toList());
   }
 }

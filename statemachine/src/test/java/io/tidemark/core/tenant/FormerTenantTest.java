@@ -62,15 +62,13 @@ final class FormerTenantTest extends TenantScenario {
 
   @Test
   void aNameWithTooManyRowsStaysTakenButCanBeUndeleted() {
-    cluster.corrupt(
-        tables -> {
-          for (int i = 0; i <= FormerTenant.LEFTOVERS_MAX; i++) {
-            tables
-                .table(PoolRecord.TABLE)
-                .put(
-                    new NamespaceKey(ACME, new NamespaceName("p" + i)), new PoolRecord(4, 0, null));
-          }
-        });
+    cluster.corrupt(tables -> {
+      for (int i = 0; i <= FormerTenant.LEFTOVERS_MAX; i++) {
+        tables
+            .table(PoolRecord.TABLE)
+            .put(new NamespaceKey(ACME, new NamespaceName("p" + i)), new PoolRecord(4, 0, null));
+      }
+    });
     delete();
 
     assertRejected(RejectionReason.TENANT_IN_USE, byRoot(TenantId.DEFAULT, CREATE));

@@ -179,20 +179,17 @@ final class PurgeRulesTest extends TenantScenario {
 
     try (HybridStore encrypted =
         HybridStore.openEmpty(directory, 64 << 20, DataKey.generate(MasterKey.generate()))) {
-      encrypted.writeOnly(
-          tables -> {
-            tables.table(PurgeRules.QUEUE).put(ACME, RefRecord.TABLE.name());
-            cluster.corrupt(
-                plain ->
-                    plain
-                        .table(RefRecord.TABLE)
-                        .scanAll(
-                            (key, row) -> {
-                              tables.table(RefRecord.TABLE).put(key, row);
-                              return true;
-                            }));
-            tables.putCluster(cluster.cluster());
-          });
+      encrypted.writeOnly(tables -> {
+        tables.table(PurgeRules.QUEUE).put(ACME, RefRecord.TABLE.name());
+        cluster.corrupt(plain ->
+            plain
+                .table(RefRecord.TABLE)
+                .scanAll((key, row) -> {
+                  tables.table(RefRecord.TABLE).put(key, row);
+                  return true;
+                }));
+        tables.putCluster(cluster.cluster());
+      });
       for (int page = 0; page < 2; page++) {
         accepted(ACME, encrypted.read(cursor::next).orElseThrow());
         cursor.advance();
@@ -239,12 +236,11 @@ final class PurgeRulesTest extends TenantScenario {
   /** Applies the next command twice, as after a lost response. */
   private boolean step(PurgeCursor from) {
     Optional<TenantCommand.PurgeRows> next = cluster.store.read(from::next);
-    next.ifPresent(
-        command -> {
-          accepted(ACME, command);
-          accepted(ACME, command);
-          from.advance();
-        });
+    next.ifPresent(command -> {
+      accepted(ACME, command);
+      accepted(ACME, command);
+      from.advance();
+    });
     return next.isPresent();
   }
 

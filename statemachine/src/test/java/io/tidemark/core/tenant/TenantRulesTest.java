@@ -208,13 +208,12 @@ final class TenantRulesTest extends TenantScenario {
     CompensationRecord done =
         CompensationRecord.waiting("a", new Compensation("https://shop.example", ""), 1)
             .ended(CompensationState.DONE, 200, "", 1, "");
-    cluster.corrupt(
-        tables -> {
-          for (int saga = 0; saga <= CompensationsOfTenant.REMOVED_MAX; saga++) {
-            String name = "00000000" + HexFormat.of().toHexDigits((long) saga);
-            tables.table(CompensationRecord.TABLE).put(new CompensationKey(ACME, name, 1), done);
-          }
-        });
+    cluster.corrupt(tables -> {
+      for (int saga = 0; saga <= CompensationsOfTenant.REMOVED_MAX; saga++) {
+        String name = "00000000" + HexFormat.of().toHexDigits((long) saga);
+        tables.table(CompensationRecord.TABLE).put(new CompensationKey(ACME, name, 1), done);
+      }
+    });
     assertEquals(
         new AccessOutcome.TenantDeleted(ACME),
         byRoot(TenantId.DEFAULT, new AccessCommand.DeleteTenant(ACME)));

@@ -59,22 +59,20 @@ final class CompensationSweepTest {
 
   /** Applies a change to a state whose compensations table reports additional rows. */
   private void change(long extraRows, Consumer<Transition> change) {
-    cluster.store.writeOnly(
-        tables -> {
-          Transition transition = new Transition(tables.cluster(), new Padded(tables, extraRows));
-          change.accept(transition);
-          transition.finish(cluster.nextPosition());
-        });
+    cluster.store.writeOnly(tables -> {
+      Transition transition = new Transition(tables.cluster(), new Padded(tables, extraRows));
+      change.accept(transition);
+      transition.finish(cluster.nextPosition());
+    });
   }
 
   private List<String> afterSweep(long extraRows, int sagasMax) {
     change(extraRows, transition -> CompensationSweep.run(transition, sagasMax));
-    return cluster.store.read(
-        view -> {
-          List<String> ids = new ArrayList<>();
-          view.table(TransactionRecord.TABLE).scanAll((key, _) -> ids.add(key.id()));
-          return ids;
-        });
+    return cluster.store.read(view -> {
+      List<String> ids = new ArrayList<>();
+      view.table(TransactionRecord.TABLE).scanAll((key, _) -> ids.add(key.id()));
+      return ids;
+    });
   }
 
   @Test

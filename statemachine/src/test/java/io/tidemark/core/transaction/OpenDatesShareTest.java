@@ -22,14 +22,11 @@ final class OpenDatesShareTest {
 
   @Test
   void oneTenantFillsOnlyHalfOfTheTable() {
-    cluster.corrupt(
-        tables -> {
-          for (int day = 0; day < ROWS; day++) {
-            tables
-                .table(OpenDates.TABLE)
-                .put(new OpenDateKey(NamespaceKey.first(BUSY), true, day), 1L);
-          }
-        });
+    cluster.corrupt(tables -> {
+      for (int day = 0; day < ROWS; day++) {
+        tables.table(OpenDates.TABLE).put(new OpenDateKey(NamespaceKey.first(BUSY), true, day), 1L);
+      }
+    });
 
     assertTrue(hasRoom(BUSY, 2 * ROWS + 2));
     assertFalse(hasRoom(BUSY, 2 * ROWS));

@@ -192,11 +192,10 @@ final class TransactionAttemptsTest {
   void anAttemptStaysStaleAfterItsRowIsDeleted() {
     TransactionRecord first = granted(open("invoices"));
     TransactionKey key = new TransactionKey(TenantId.DEFAULT, "a");
-    cluster.corrupt(
-        tables -> {
-          tables.table(TransactionRecord.TABLE).delete(key);
-          tables.table(TransactionDeadline.TABLE).delete(first.deadline(key.tenant()));
-        });
+    cluster.corrupt(tables -> {
+      tables.table(TransactionRecord.TABLE).delete(key);
+      tables.table(TransactionDeadline.TABLE).delete(first.deadline(key.tenant()));
+    });
     cluster.passMillis(TTL);
     for (Command command : commandsOf(first.attempt())) {
       cluster.assertRejectedWithoutTrace(
@@ -244,11 +243,10 @@ final class TransactionAttemptsTest {
   void theScopesOfARowAreBoundedButAWiderOneAlwaysFits() {
     List<Outcome> outcomes =
         Stream.of("a", "b", "c")
-            .map(
-                prefix ->
-                    IntStream.range(0, IssueScope.PATTERNS_MAX)
-                        .mapToObj(i -> prefix + i)
-                        .toArray(String[]::new))
+            .map(prefix ->
+                IntStream.range(0, IssueScope.PATTERNS_MAX)
+                    .mapToObj(i -> prefix + i)
+                    .toArray(String[]::new))
             .map(patterns -> node.propose(voidIn(patterns)))
             .toList();
     assertInstanceOf(TransactionStored.class, outcomes.get(1));

@@ -80,15 +80,13 @@ final class TransactionRulesTest {
   /** Returns the gaps of the invoice sequence, ordered by first value. */
   private Map<Long, GapRecord.Cause> gaps() {
     Map<Long, GapRecord.Cause> gaps = new TreeMap<>();
-    cluster.store.read(
-        view -> {
-          view.table(GapRecord.TABLE)
-              .scanAll(
-                  (key, gap) ->
-                      key.line().namespaceNumber() != invoices.number()
-                          || gaps.put(key.first(), gap.cause()) == null);
-          return gaps;
-        });
+    cluster.store.read(view -> {
+      view.table(GapRecord.TABLE)
+          .scanAll((key, gap) ->
+              key.line().namespaceNumber() != invoices.number()
+                  || gaps.put(key.first(), gap.cause()) == null);
+      return gaps;
+    });
     return gaps;
   }
 

@@ -96,14 +96,12 @@ class LiveStoreTest {
     CountDownLatch reading = new CountDownLatch(1);
     CountDownLatch replaced = new CountDownLatch(1);
     FutureTask<String> reader =
-        new FutureTask<>(
-            () ->
-                live.read(
-                    view -> {
-                      reading.countDown();
-                      await(replaced);
-                      return view.cluster().clusterId();
-                    }));
+        new FutureTask<>(() ->
+            live.read(view -> {
+              reading.countDown();
+              await(replaced);
+              return view.cluster().clusterId();
+            }));
     Thread.ofPlatform().start(reader);
     await(reading);
     live.replace(store -> begin(store, "b"));
@@ -126,10 +124,9 @@ class LiveStoreTest {
     assertThrows(
         IllegalArgumentException.class,
         () ->
-            live.replace(
-                store -> {
-                  throw new IllegalArgumentException("broken");
-                }));
+            live.replace(store -> {
+              throw new IllegalArgumentException("broken");
+            }));
     assertEquals("a", clusterId());
     assertThrows(IllegalStateException.class, () -> opened.getLast().read(View::cluster));
   }

@@ -161,13 +161,12 @@ class AcknowledgementGuardTest {
   void aHeartbeatWaitsForASnapshotChunk() throws Exception {
     try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
       Future<?> heartbeat =
-          guard.install(
-              () -> {
-                Future<?> waiting = threads.submit(() -> guard.append(heartbeat(TERM)));
-                await().until(guard::isAwaited);
-                assertEquals(0, member.others.get());
-                return waiting;
-              });
+          guard.install(() -> {
+            Future<?> waiting = threads.submit(() -> guard.append(heartbeat(TERM)));
+            await().until(guard::isAwaited);
+            assertEquals(0, member.others.get());
+            return waiting;
+          });
       heartbeat.get();
       assertEquals(1, member.others.get());
     }

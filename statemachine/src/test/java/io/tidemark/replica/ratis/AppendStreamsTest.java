@@ -97,11 +97,10 @@ final class AppendStreamsTest {
 
     FakeCall() {
       watched =
-          streams.open(
-              () -> {
-                context = Context.current();
-                return this;
-              });
+          streams.open(() -> {
+            context = Context.current();
+            return this;
+          });
       watched.start(
           new Listener<>() {
             @Override

@@ -105,14 +105,13 @@ class BoundedLogTest {
         if (member != down) {
           most = Math.max(most, logBytes(member));
           soon()
-              .until(
-                  () -> {
-                    boolean bounded = logBytes(member) <= logBytesMax;
-                    if (!bounded) {
-                      reservations.make(1);
-                    }
-                    return bounded;
-                  });
+              .until(() -> {
+                boolean bounded = logBytes(member) <= logBytesMax;
+                if (!bounded) {
+                  reservations.make(1);
+                }
+                return bounded;
+              });
         }
       }
     }
@@ -145,11 +144,10 @@ class BoundedLogTest {
   private void awaitBound(Member member) {
     soon()
         .pollInterval(Duration.ofMillis(100)) // Each poll appends to the log.
-        .until(
-            () -> {
-              cluster.propose(large());
-              return logBytes(member) <= bound(member);
-            });
+        .until(() -> {
+          cluster.propose(large());
+          return logBytes(member) <= bound(member);
+        });
   }
 
   /** Polls immediately and often, because the condition usually holds already. */

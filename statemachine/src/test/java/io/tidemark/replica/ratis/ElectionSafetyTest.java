@@ -50,11 +50,10 @@ final class ElectionSafetyTest {
     cluster = new TestCluster(home, 3);
     candidate = cluster.member(1);
     voter = cluster.member(2);
-    voter.useProperties(
-        properties -> {
-          Rpc.setTimeoutMin(properties, TimeDuration.ONE_MINUTE.multiply(5));
-          Rpc.setTimeoutMax(properties, TimeDuration.ONE_MINUTE.multiply(6));
-        });
+    voter.useProperties(properties -> {
+      Rpc.setTimeoutMin(properties, TimeDuration.ONE_MINUTE.multiply(5));
+      Rpc.setTimeoutMax(properties, TimeDuration.ONE_MINUTE.multiply(6));
+    });
     voter.start(cluster.group());
   }
 

@@ -162,14 +162,13 @@ class InstallTest {
       Semaphore mayLoad = new Semaphore(0);
       List<StackTraceElement[]> loads = new CopyOnWriteArrayList<>();
       AtomicInteger opened = new AtomicInteger();
-      behind.useStores(
-          directory -> {
-            if (opened.incrementAndGet() == 2) { // The first one is created at startup.
-              loads.add(Thread.currentThread().getStackTrace());
-              mayLoad.acquireUninterruptibly();
-            }
-            return LmdbStore.openEmpty(directory, 16 << 20, Schema.CURRENT);
-          });
+      behind.useStores(directory -> {
+        if (opened.incrementAndGet() == 2) { // The first one is created at startup.
+          loads.add(Thread.currentThread().getStackTrace());
+          mayLoad.acquireUninterruptibly();
+        }
+        return LmdbStore.openEmpty(directory, 16 << 20, Schema.CURRENT);
+      });
       behind.start(cluster.group());
       await().atMost(TestCluster.PATIENCE).until(() -> !loads.isEmpty());
       Path received = behind.replicaDirectory().resolve("incoming").resolve("second");
@@ -182,10 +181,9 @@ class InstallTest {
       // By this name the state machine knows that Ratis is not done yet.
       assertTrue(
           Arrays.stream(loads.getFirst())
-              .anyMatch(
-                  frame ->
-                      frame.getMethodName().equals("reload")
-                          && frame.getClassName().endsWith(".StateMachineUpdater")));
+              .anyMatch(frame ->
+                  frame.getMethodName().equals("reload")
+                      && frame.getClassName().endsWith(".StateMachineUpdater")));
       behind.stop();
       fallBehindFurther(cluster, behind);
       behind.start(cluster.group());

@@ -73,9 +73,8 @@ final class Installations {
     TestCluster cluster = new TestCluster(home, 3);
     cluster
         .members()
-        .forEach(
-            m ->
-                m.useStores(directory -> LmdbStore.openEmpty(directory, 16 << 20, Schema.CURRENT)));
+        .forEach(m ->
+            m.useStores(directory -> LmdbStore.openEmpty(directory, 16 << 20, Schema.CURRENT)));
     return cluster.started();
   }
 
@@ -94,11 +93,10 @@ final class Installations {
     await()
         .pollInterval(Duration.ofMillis(5))
         .atMost(TestCluster.PATIENCE)
-        .until(
-            () -> {
-              cluster.register(50, 1);
-              return leader.division().getRaftLog().getStartIndex() > seen + 1;
-            });
+        .until(() -> {
+          cluster.register(50, 1);
+          return leader.division().getRaftLog().getStartIndex() > seen + 1;
+        });
     // After this snapshot, no other is in progress that could replace it.
     leader.machine().takeSnapshotNow().get(TestCluster.PATIENCE.toSeconds(), TimeUnit.SECONDS);
   }

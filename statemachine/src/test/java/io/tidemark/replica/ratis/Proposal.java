@@ -45,16 +45,15 @@ public final class Proposal {
   public static Entry fillers(IncarnationNumber incarnation, int count) {
     return new Entry(
         IntStream.range(0, count)
-            .mapToObj(
-                i ->
-                    envelope(
-                        "n1",
-                        incarnation,
-                        "",
-                        TestCommands.putNamespace(
-                            new NamespaceName("filler-" + i),
-                            NamespaceRule.of(Kind.UUID7),
-                            Precondition.none())))
+            .mapToObj(i ->
+                envelope(
+                    "n1",
+                    incarnation,
+                    "",
+                    TestCommands.putNamespace(
+                        new NamespaceName("filler-" + i),
+                        NamespaceRule.of(Kind.UUID7),
+                        Precondition.none())))
             .toList());
   }
 

@@ -60,15 +60,14 @@ final class RaftSettingsSpeed {
     System.out.println(
         "| setting | one at a time, p50 | vs. baseline | 64 in flight | vs. baseline |");
     System.out.println("| --- | ---: | ---: | ---: | ---: |");
-    measured.forEach(
-        (name, speeds) ->
-            System.out.printf(
-                "| %s | %.0f us | %.2f | %.0f/s | %.2f |%n",
-                name,
-                median(speeds.stream().mapToDouble(Speed::singleMicros).toArray()),
-                ratio(speeds, usual, Speed::singleMicros),
-                median(speeds.stream().mapToDouble(Speed::perSecond).toArray()),
-                ratio(speeds, usual, Speed::perSecond)));
+    measured.forEach((name, speeds) ->
+        System.out.printf(
+            "| %s | %.0f us | %.2f | %.0f/s | %.2f |%n",
+            name,
+            median(speeds.stream().mapToDouble(Speed::singleMicros).toArray()),
+            ratio(speeds, usual, Speed::singleMicros),
+            median(speeds.stream().mapToDouble(Speed::perSecond).toArray()),
+            ratio(speeds, usual, Speed::perSecond)));
   }
 
   private static Map<String, Consumer<RaftProperties>> settings() {

@@ -62,13 +62,12 @@ final class RatisContactsTest {
     assertPinned(
         service,
         GrpcProtos.getDescriptor().findServiceByName(service).getMethods().stream()
-            .map(
-                rpc ->
-                    "%s(%s): %s"
-                        .formatted(
-                            rpc.getName(),
-                            rpc.getInputType().getName(),
-                            rpc.getOutputType().getName())));
+            .map(rpc ->
+                "%s(%s): %s"
+                    .formatted(
+                        rpc.getName(),
+                        rpc.getInputType().getName(),
+                        rpc.getOutputType().getName())));
   }
 
   @Test

@@ -37,11 +37,10 @@ final class SendingPaceTest {
     pace.updateCommitIndex(6, 6);
     pace.updateCommitIndex(7, 6);
     FutureTask<Boolean> turn =
-        new FutureTask<>(
-            () -> {
-              pace.awaitTurn(committed::get, () -> 0);
-              return true;
-            });
+        new FutureTask<>(() -> {
+          pace.awaitTurn(committed::get, () -> 0);
+          return true;
+        });
     Thread sender = Thread.ofPlatform().daemon().start(turn);
     await().until(() -> sender.getState() == Thread.State.TIMED_WAITING);
 

@@ -167,10 +167,8 @@ public final class TestCluster implements AutoCloseable {
   public void awaitEqual() {
     await()
         .atMost(PATIENCE)
-        .until(
-            () ->
-                members.stream().filter(Member::isRunning).map(Member::state).distinct().count()
-                    == 1);
+        .until(() ->
+            members.stream().filter(Member::isRunning).map(Member::state).distinct().count() == 1);
   }
 
   @Override

@@ -156,13 +156,12 @@ final class GoldenCiphertextTest {
     try (HybridStore store = HybridStore.openEmpty(home.resolve("written"), MAP_BYTES, key)) {
       RandomTraffic traffic = new RandomTraffic(1);
       store.writeOnly(traffic::begin);
-      store.writeOnly(
-          tables ->
-              tables
-                  .table(SeriesRecord.TABLE)
-                  .put(
-                      new SeriesKey(TenantId.DEFAULT, 1, RequestHash.of(List.of("north"))),
-                      new SeriesRecord("north", 1_000)));
+      store.writeOnly(tables ->
+          tables
+              .table(SeriesRecord.TABLE)
+              .put(
+                  new SeriesKey(TenantId.DEFAULT, 1, RequestHash.of(List.of("north"))),
+                  new SeriesRecord("north", 1_000)));
       while (!store.read(GoldenCiphertextTest::hasRowsWithHiddenKeys)) {
         Entry entry = traffic.nextEntry();
         LogPosition position = traffic.nextPosition();

@@ -37,11 +37,10 @@ final class SnapshotWriterTest {
   @Test
   void aRowThatTheStoreHasLostIsDetected() {
     store.writeOnly(tables -> ReplicatedState.begin(tables, "cluster"));
-    store.writeOnly(
-        tables ->
-            tables
-                .table(NamespaceRecord.TABLE)
-                .delete(new NamespaceKey(TenantId.DEFAULT, NamespaceName.DEFAULT)));
+    store.writeOnly(tables ->
+        tables
+            .table(NamespaceRecord.TABLE)
+            .delete(new NamespaceKey(TenantId.DEFAULT, NamespaceName.DEFAULT)));
     assertThrows(BrokenInvariantException.class, this::written);
   }
 }

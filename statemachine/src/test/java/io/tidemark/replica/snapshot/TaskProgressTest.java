@@ -16,12 +16,11 @@ final class TaskProgressTest {
   @Test
   void eachTaskAndItsComputingCountAsProgress() {
     Set<Long> seen = new HashSet<>();
-    progress.run(
-        () -> {
-          while (seen.size() < 2) {
-            seen.add(progress.value());
-          }
-        });
+    progress.run(() -> {
+      while (seen.size() < 2) {
+        seen.add(progress.value());
+      }
+    });
     progress.run(() -> seen.add(progress.value()));
     assertEquals(3, seen.size());
     assertFalse(seen.contains(-1L));

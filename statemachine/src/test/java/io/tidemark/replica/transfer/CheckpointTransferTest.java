@@ -201,11 +201,10 @@ class CheckpointTransferTest implements TransferEvents {
     assertEquals(1, abandoned.get());
     await()
         .pollDelay(Duration.ZERO)
-        .until(
-            () -> {
-              receiver.discardIfIdle();
-              return DurableFiles.list(follower.checkpoints().directory()).isEmpty();
-            });
+        .until(() -> {
+          receiver.discardIfIdle();
+          return DurableFiles.list(follower.checkpoints().directory()).isEmpty();
+        });
   }
 
   @Test
@@ -266,11 +265,10 @@ class CheckpointTransferTest implements TransferEvents {
 
   private void pollUntil(BooleanSupplier condition) {
     waiting()
-        .until(
-            () -> {
-              assertNull(heartbeat());
-              return condition.getAsBoolean();
-            });
+        .until(() -> {
+          assertNull(heartbeat());
+          return condition.getAsBoolean();
+        });
   }
 
   private static ConditionFactory waiting() {

@@ -28,14 +28,13 @@ final class KafkaSecrets {
     JAAS_SECRET
         .matcher(settings.getProperty(SaslConfigs.SASL_JAAS_CONFIG, ""))
         .results()
-        .forEach(
-            found -> {
-              for (int group = 1; group <= found.groupCount(); group++) {
-                if (found.group(group) != null) {
-                  secrets.add(found.group(group));
-                }
-              }
-            });
+        .forEach(found -> {
+          for (int group = 1; group <= found.groupCount(); group++) {
+            if (found.group(group) != null) {
+              secrets.add(found.group(group));
+            }
+          }
+        });
     secrets.removeIf(String::isEmpty);
     secrets.sort(Comparator.comparingInt(String::length).reversed());
     String text = message;

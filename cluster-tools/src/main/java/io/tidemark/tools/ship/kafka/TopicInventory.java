@@ -39,13 +39,12 @@ final class TopicInventory {
             end,
             record ->
                 event(record.value())
-                    .ifPresent(
-                        event -> {
-                          if (first.get() == null) {
-                            first.set(event);
-                          }
-                          inventory.add(event);
-                        }));
+                    .ifPresent(event -> {
+                      if (first.get() == null) {
+                        first.set(event);
+                      }
+                      inventory.add(event);
+                    }));
         if (begin > 0) {
           ShippedEvent oldest = first.get();
           if (oldest == null) {

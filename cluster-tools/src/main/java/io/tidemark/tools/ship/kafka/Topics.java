@@ -67,11 +67,10 @@ final class Topics {
     try (Admin admin = Admin.create(settings)) {
       List<TopicPartition> all = new ArrayList<>();
       await(admin.describeTopics(List.of(address.topic(), address.cursorTopic())).allTopicNames())
-          .forEach(
-              (name, topic) ->
-                  topic
-                      .partitions()
-                      .forEach(one -> all.add(new TopicPartition(name, one.partition()))));
+          .forEach((name, topic) ->
+              topic
+                  .partitions()
+                  .forEach(one -> all.add(new TopicPartition(name, one.partition()))));
       Map<TopicPartition, Long> written = ends(admin, all, IsolationLevel.READ_UNCOMMITTED);
       Map<TopicPartition, Long> decided = ends(admin, all, IsolationLevel.READ_COMMITTED);
       all.removeIf(one -> written.getOrDefault(one, 0L) <= decided.getOrDefault(one, 0L));

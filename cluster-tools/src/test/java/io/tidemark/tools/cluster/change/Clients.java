@@ -66,12 +66,11 @@ final class Clients implements AutoCloseable {
   /** Checks that every invoice still has its number, and that no ID was issued twice. */
   void verify(Machine machine) {
     close();
-    invoiceByRef.forEach(
-        (ref, number) ->
-            assertEquals(
-                number,
-                cluster.find("a known invoice", () -> invoice(machine, ref)),
-                "an acknowledged invoice"));
+    invoiceByRef.forEach((ref, number) ->
+        assertEquals(
+            number,
+            cluster.find("a known invoice", () -> invoice(machine, ref)),
+            "an acknowledged invoice"));
     assertDistinct(List.copyOf(invoiceByRef.values()));
     assertDistinct(orders);
   }

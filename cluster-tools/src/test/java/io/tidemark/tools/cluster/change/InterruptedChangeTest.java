@@ -76,11 +76,10 @@ final class InterruptedChangeTest {
   private DynamicTest start(Situation situation, Duration recoveryMax) {
     Path directory = root.resolve(situation.name());
     Future<?> trial =
-        threads.submit(
-            () -> {
-              Trial.run(situation, recoveryMax, directory);
-              return null;
-            });
+        threads.submit(() -> {
+          Trial.run(situation, recoveryMax, directory);
+          return null;
+        });
     return dynamicTest(situation.name(), trial::get);
   }
 }

@@ -126,13 +126,12 @@ final class ReconcileCommandTest {
   private static String cluster(int voters) {
     String members =
         IntStream.rangeClosed(1, voters)
-            .mapToObj(
-                n ->
-                    """
-                    {"name":"n%d","role":"voter","state":"up","raft_address":"h%d:7400","raft_role":"%s",
-                     "ready":true,"draining":false}\
-                    """
-                        .formatted(n, n, n == 1 ? "leader" : "follower"))
+            .mapToObj(n ->
+                """
+                {"name":"n%d","role":"voter","state":"up","raft_address":"h%d:7400","raft_role":"%s",
+                 "ready":true,"draining":false}\
+                """
+                    .formatted(n, n, n == 1 ? "leader" : "follower"))
             .collect(Collectors.joining(","));
     return """
     {"epoch":1,"self":"n1","leader":"n1","configuration_index":7,"members":[%s]}\

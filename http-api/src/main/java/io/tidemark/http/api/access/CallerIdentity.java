@@ -57,10 +57,9 @@ public record CallerIdentity(
         caller.grants().isRoot(),
         Stream.of(Permission.values())
             .filter(each -> each != Permission.KEYS || !caller.temporary())
-            .map(
-                each ->
-                    new HeldPermission(
-                        each.word(), patterns(each.isConfidential() ? confidential : caller, each)))
+            .map(each ->
+                new HeldPermission(
+                    each.word(), patterns(each.isConfidential() ? confidential : caller, each)))
             .filter(held -> !held.namespaces().isEmpty())
             .toList());
   }

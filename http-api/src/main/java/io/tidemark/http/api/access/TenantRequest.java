@@ -15,12 +15,11 @@ public record TenantRequest(@Nullable TenantQuotas limits) {
   public static TenantLimits.Kept omitted(JsonFields body) {
     boolean keepsAll = body.omits("limits");
     return body.object("limits")
-        .map(
-            given ->
-                new TenantLimits.Kept(
-                    given.omits("ids_per_second"),
-                    given.omits("ids_per_day"),
-                    given.omits("namespaces")))
+        .map(given ->
+            new TenantLimits.Kept(
+                given.omits("ids_per_second"),
+                given.omits("ids_per_day"),
+                given.omits("namespaces")))
         .orElse(new TenantLimits.Kept(keepsAll, keepsAll, keepsAll));
   }
 

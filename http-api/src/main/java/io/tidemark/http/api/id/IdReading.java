@@ -170,11 +170,10 @@ public record IdReading(
         id.flatMap(PrintedId::series).orElse(text(owner, Owner::series)),
         text(owner, Owner::date),
         id.flatMap(PrintedId::date)
-            .map(
-                date ->
-                    date.getHour() == 0
-                        ? date.toLocalDate().toString()
-                        : date.toString().replace(":00", ""))
+            .map(date ->
+                date.getHour() == 0
+                    ? date.toLocalDate().toString()
+                    : date.toString().replace(":00", ""))
             .orElse(null),
         owner.map(Owner::issued).orElse(null),
         text(owner, Owner::by),

@@ -24,14 +24,9 @@ public record LineEnd(
 
   public static List<LineEnd> of(List<MarkService.LineEnd> lines) {
     return lines.stream()
-        .map(
-            line ->
-                new LineEnd(
-                    line.series(),
-                    line.period(),
-                    line.lastId(),
-                    line.highWaterMark(),
-                    line.nextId()))
+        .map(line ->
+            new LineEnd(
+                line.series(), line.period(), line.lastId(), line.highWaterMark(), line.nextId()))
         .toList();
   }
 }

@@ -35,10 +35,9 @@ public record SeriesPage(List<ListedSeries> series, @Nullable String nextPageTok
     public static ListedSeries of(LineService.UsedSeries series) {
       return series
           .latest()
-          .map(
-              end ->
-                  new ListedSeries(
-                      series.name(), end.period(), end.lastId(), end.nextId(), end.highWaterMark()))
+          .map(end ->
+              new ListedSeries(
+                  series.name(), end.period(), end.lastId(), end.nextId(), end.highWaterMark()))
           .orElseGet(() -> new ListedSeries(series.name(), null, null, null, null));
     }
   }

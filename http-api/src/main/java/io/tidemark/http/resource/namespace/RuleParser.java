@@ -96,11 +96,10 @@ final class RuleParser {
    */
   static Set<Safeguard> omitted(JsonFields fields) {
     return Stream.of(Safeguard.values())
-        .filter(
-            each ->
-                each == Safeguard.CLOSED_THROUGH
-                    ? !fields.has(each.field())
-                    : fields.omits(each.field()))
+        .filter(each ->
+            each == Safeguard.CLOSED_THROUGH
+                ? !fields.has(each.field())
+                : fields.omits(each.field()))
         .collect(Collectors.toUnmodifiableSet());
   }
 

@@ -43,9 +43,8 @@ public final class Mismatch {
     return unmet.stream()
         .filter(names -> names.size() == fewest)
         .flatMap(List::stream)
-        .map(
-            name ->
-                mayName(name, token, entries) ? quote(token, name) : "a required claim is missing")
+        .map(name ->
+            mayName(name, token, entries) ? quote(token, name) : "a required claim is missing")
         .distinct()
         .limit(CLAIMS_MAX)
         .collect(Collectors.joining("; "));

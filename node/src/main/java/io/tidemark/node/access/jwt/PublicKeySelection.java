@@ -50,11 +50,8 @@ public record PublicKeySelection(List<String> keys, List<String> warnings) {
     return keys.stream()
             .limit(IDS_MAX)
             .map(key -> PublishedKeys.idOf(key).replaceAll("[^ -~]", "?"))
-            .map(
-                id ->
-                    id.isEmpty()
-                        ? "(no kid)"
-                        : id.substring(0, Math.min(id.length(), ID_LENGTH_MAX)))
+            .map(id ->
+                id.isEmpty() ? "(no kid)" : id.substring(0, Math.min(id.length(), ID_LENGTH_MAX)))
             .collect(Collectors.joining(", "))
         + (keys.size() > IDS_MAX ? " and %d more".formatted(keys.size() - IDS_MAX) : "");
   }

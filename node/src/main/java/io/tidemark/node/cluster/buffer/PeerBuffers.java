@@ -184,10 +184,9 @@ public final class PeerBuffers implements ProtocolNegotiator {
       try {
         first
             .executor()
-            .execute(
-                () -> {
-                  var _ = first.close();
-                });
+            .execute(() -> {
+              var _ = first.close();
+            });
       } catch (RejectedExecutionException _) {
         // The event loop has stopped, and has closed its connections.
       }

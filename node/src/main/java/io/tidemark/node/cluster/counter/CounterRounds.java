@@ -69,12 +69,11 @@ public final class CounterRounds implements OrderedCounters {
     var _ =
         round
             .apply(group)
-            .whenComplete(
-                (_, _) -> {
-                  synchronized (this) {
-                    running--;
-                  }
-                  startIfDue();
-                });
+            .whenComplete((_, _) -> {
+              synchronized (this) {
+                running--;
+              }
+              startIfDue();
+            });
   }
 }

@@ -84,27 +84,24 @@ public final class CounterRoute {
   private CompletableFuture<?> serve(
       CompletableFuture<Boolean> confirmed, long term, List<CounterCall> group) {
     return confirmed
-        .whenComplete(
-            (leads, thrown) -> {
-              if (thrown == null && leads) {
-                counters.serve(term, group);
-              }
-            })
-        .whenComplete(
-            (leads, thrown) -> {
-              if (thrown != null || !leads) {
-                group.forEach(CounterCall::decline);
-              }
-            });
+        .whenComplete((leads, thrown) -> {
+          if (thrown == null && leads) {
+            counters.serve(term, group);
+          }
+        })
+        .whenComplete((leads, thrown) -> {
+          if (thrown != null || !leads) {
+            group.forEach(CounterCall::decline);
+          }
+        });
   }
 
   private CompletableFuture<Boolean> confirm(long term, Map<NodeName, Long> votes) {
     return indexes
         .confirm(STEP_MILLIS_MAX, votes)
-        .thenCompose(
-            index ->
-                index == ReadIndexes.UNCONFIRMED || member.term() != term
-                    ? CompletableFuture.completedFuture(false)
-                    : member.awaitApplied(index, STEP_MILLIS_MAX));
+        .thenCompose(index ->
+            index == ReadIndexes.UNCONFIRMED || member.term() != term
+                ? CompletableFuture.completedFuture(false)
+                : member.awaitApplied(index, STEP_MILLIS_MAX));
   }
 }

@@ -105,11 +105,10 @@ final class CounterStream extends ClientCall.Listener<Response> {
     synchronized (this) {
       hopeless =
           pending.values().stream()
-              .anyMatch(
-                  group ->
-                      (!isDestination && !group.calls.isEmpty())
-                          || now - group.sentNanos
-                              > (group.answered ? RESERVING_NANOS_MAX : SILENT_NANOS_MAX));
+              .anyMatch(group ->
+                  (!isDestination && !group.calls.isEmpty())
+                      || now - group.sentNanos
+                          > (group.answered ? RESERVING_NANOS_MAX : SILENT_NANOS_MAX));
     }
     if (hopeless) {
       end();

@@ -109,18 +109,16 @@ public final class ExchangeService {
       ServerServiceDefinition.Builder builder, PeerRpc<Q, A> call, PeerExchange exchange) {
     builder.addMethod(
         call.descriptor(),
-        ServerCalls.asyncUnaryCall(
-            (Q request, StreamObserver<A> observer) ->
-                call.handle(exchange, request)
-                    .whenComplete(
-                        (response, thrown) -> {
-                          if (thrown == null) {
-                            observer.onNext(response);
-                            observer.onCompleted();
-                          } else {
-                            observer.onError(failure(thrown).asException());
-                          }
-                        })));
+        ServerCalls.asyncUnaryCall((Q request, StreamObserver<A> observer) ->
+            call.handle(exchange, request)
+                .whenComplete((response, thrown) -> {
+                  if (thrown == null) {
+                    observer.onNext(response);
+                    observer.onCompleted();
+                  } else {
+                    observer.onError(failure(thrown).asException());
+                  }
+                })));
   }
 
   static Status failure(Throwable thrown) {

@@ -87,12 +87,11 @@ final class GuardedPickFirst extends LoadBalancerProvider {
 
     @Override
     public void start(SubchannelStateListener listener) {
-      super.start(
-          state -> {
-            if (!shutDown) {
-              listener.onSubchannelState(state);
-            }
-          });
+      super.start(state -> {
+        if (!shutDown) {
+          listener.onSubchannelState(state);
+        }
+      });
     }
 
     @Override

@@ -133,16 +133,15 @@ final class IssuerCallLimit {
       heldBytes = 0;
       request = null;
       var _ =
-          outcome.whenComplete(
-              (response, thrown) -> {
-                freeBytes.release(handledBytes);
-                if (thrown == null) {
-                  call.sendHeaders(new Metadata());
-                  call.sendMessage(response);
-                }
-                call.close(
-                    thrown == null ? Status.OK : ExchangeService.failure(thrown), new Metadata());
-              });
+          outcome.whenComplete((response, thrown) -> {
+            freeBytes.release(handledBytes);
+            if (thrown == null) {
+              call.sendHeaders(new Metadata());
+              call.sendMessage(response);
+            }
+            call.close(
+                thrown == null ? Status.OK : ExchangeService.failure(thrown), new Metadata());
+          });
     }
 
     @Override

@@ -32,14 +32,13 @@ public final class Pending {
 
     public static Response of(Optional<PendingMember> pending) {
       return pending
-          .map(
-              member ->
-                  new Response(
-                      member.name().value(),
-                      member.role(),
-                      member.raftAddress(),
-                      member.inPlaceOf() == null ? null : member.inPlaceOf().value(),
-                      member.lagEntries()))
+          .map(member ->
+              new Response(
+                  member.name().value(),
+                  member.role(),
+                  member.raftAddress(),
+                  member.inPlaceOf() == null ? null : member.inPlaceOf().value(),
+                  member.lagEntries()))
           .orElse(NONE);
     }
 

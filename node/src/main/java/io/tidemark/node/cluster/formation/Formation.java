@@ -60,13 +60,12 @@ public final class Formation {
   /** Returns the stage of a disk with this identity. */
   public static Stage stageOf(Optional<Identity> identity) {
     return identity
-        .<Stage>map(
-            known ->
-                switch (known.phase()) {
-                  case PREPARED -> new Stage.Prepared(known.clusterId());
-                  case JOINING, FORMED -> new Stage.Formed(known.clusterId());
-                  case RESTORED -> new Stage.Restored(known.clusterId());
-                })
+        .<Stage>map(known ->
+            switch (known.phase()) {
+              case PREPARED -> new Stage.Prepared(known.clusterId());
+              case JOINING, FORMED -> new Stage.Formed(known.clusterId());
+              case RESTORED -> new Stage.Restored(known.clusterId());
+            })
         .orElseGet(Stage.Empty::new);
   }
 

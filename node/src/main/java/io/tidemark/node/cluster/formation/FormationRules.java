@@ -200,16 +200,15 @@ final class FormationRules {
   /** Explains why a restored cluster has not started yet, and how to resolve it. */
   private String waitingRestored(String id, SortedMap<NodeName, PeerObservation> observations) {
     List<String> blockers = new ArrayList<>();
-    observations.forEach(
-        (peer, observation) -> {
-          String name = "%s (%s)".formatted(peer, peers.get(peer));
-          switch (observation) {
-            case PeerObservation.Silent _, PeerObservation.Starting _, PeerObservation.Mismatch _ ->
-                blockers.add("%s %s".formatted(name, whyUnknown(observation)));
-            case At(Stage stage, _) when stage instanceof Restored || stage instanceof Formed -> {}
-            case At ignored -> blockers.add(name + " is not restored");
-          }
-        });
+    observations.forEach((peer, observation) -> {
+      String name = "%s (%s)".formatted(peer, peers.get(peer));
+      switch (observation) {
+        case PeerObservation.Silent _, PeerObservation.Starting _, PeerObservation.Mismatch _ ->
+            blockers.add("%s %s".formatted(name, whyUnknown(observation)));
+        case At(Stage stage, _) when stage instanceof Restored || stage instanceof Formed -> {}
+        case At ignored -> blockers.add(name + " is not restored");
+      }
+    });
     return "restored cluster %s starts when all of %s are restored identically and running; %s"
         .formatted(
             id, peers.keySet(), blockers.isEmpty() ? "all respond" : String.join(", ", blockers));
@@ -234,17 +233,16 @@ final class FormationRules {
       SortedMap<NodeName, PeerObservation> observations, Predicate<Stage> expected) {
     List<String> blockers = new ArrayList<>();
     List<String> responded = new ArrayList<>();
-    observations.forEach(
-        (peer, observation) -> {
-          String name = "%s (%s)".formatted(peer, peers.get(peer));
-          switch (observation) {
-            case PeerObservation.Silent _, PeerObservation.Starting _, PeerObservation.Mismatch _ ->
-                blockers.add("%s %s".formatted(name, whyUnknown(observation)));
-            case At(Prepared(String id), _) when !expected.test(new Prepared(id)) ->
-                blockers.add("%s is prepared for cluster %s".formatted(name, id));
-            case At ignored -> responded.add(peer.value());
-          }
-        });
+    observations.forEach((peer, observation) -> {
+      String name = "%s (%s)".formatted(peer, peers.get(peer));
+      switch (observation) {
+        case PeerObservation.Silent _, PeerObservation.Starting _, PeerObservation.Mismatch _ ->
+            blockers.add("%s %s".formatted(name, whyUnknown(observation)));
+        case At(Prepared(String id), _) when !expected.test(new Prepared(id)) ->
+            blockers.add("%s is prepared for cluster %s".formatted(name, id));
+        case At ignored -> responded.add(peer.value());
+      }
+    });
     if (blockers.isEmpty()) {
       return "forming a cluster of %s; all respond".formatted(peers.keySet());
     }

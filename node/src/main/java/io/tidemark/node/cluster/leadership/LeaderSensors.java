@@ -57,17 +57,16 @@ final class LeaderSensors {
     parts
         .raft()
         .matchIndexes(timeouts.electionMillisMax())
-        .forEach(
-            (name, matchIndex) ->
-                followers.add(
-                    new Observation.Follower(
-                        name,
-                        peers.of(name),
-                        matchIndex,
-                        peers.lagMillis(name),
-                        network.replacesLostEntries(name),
-                        network.replacesBrokenLinks(name),
-                        zone.isReady(name, nowMillis))));
+        .forEach((name, matchIndex) ->
+            followers.add(
+                new Observation.Follower(
+                    name,
+                    peers.of(name),
+                    matchIndex,
+                    peers.lagMillis(name),
+                    network.replacesLostEntries(name),
+                    network.replacesBrokenLinks(name),
+                    zone.isReady(name, nowMillis))));
     Observation.Leader leader =
         new Observation.Leader(
             parts.cluster().health(),

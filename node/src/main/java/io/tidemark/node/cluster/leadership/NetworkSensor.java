@@ -51,17 +51,16 @@ final class NetworkSensor {
     commits.poll(committed, committed < flushed);
     Set<NodeName> overdue = new HashSet<>();
     Set<NodeName> cutOff = new HashSet<>();
-    stored.forEach(
-        (follower, matchIndex) -> {
-          if (!voters.areChanging() && !raft.needsSnapshot(follower)) {
-            if (isOverdue(follower, matchIndex, flushed)) {
-              overdue.add(follower);
-            }
-            if (peers.isCutOffFrom(follower, raft.self())) {
-              cutOff.add(follower);
-            }
-          }
-        });
+    stored.forEach((follower, matchIndex) -> {
+      if (!voters.areChanging() && !raft.needsSnapshot(follower)) {
+        if (isOverdue(follower, matchIndex, flushed)) {
+          overdue.add(follower);
+        }
+        if (peers.isCutOffFrom(follower, raft.self())) {
+          cutOff.add(follower);
+        }
+      }
+    });
     replaceLostEntries = replacementsAmong(overdue, voters);
     replaceBrokenLinks = replacementsAmong(cutOff, voters);
     cutOffMillis = replaceBrokenLinks.isEmpty() ? 0 : cutOffMillis + ProgressWatch.POLL_MILLIS;
@@ -92,19 +91,17 @@ final class NetworkSensor {
     able.keySet().retainAll(followers);
     able.values().removeIf(ProgressWatch::waitsForDisk);
     Set<NodeName> replacements = new HashSet<>();
-    able.forEach(
-        (candidate, own) -> {
-          Set<NodeName> connected = new HashSet<>(Set.of(candidate));
-          able.forEach(
-              (voter, report) -> {
-                if (own.reaches(voter) && report.reaches(candidate)) {
-                  connected.add(voter);
-                }
-              });
-          if (voters.isMajority(connected)) {
-            replacements.add(candidate);
-          }
-        });
+    able.forEach((candidate, own) -> {
+      Set<NodeName> connected = new HashSet<>(Set.of(candidate));
+      able.forEach((voter, report) -> {
+        if (own.reaches(voter) && report.reaches(candidate)) {
+          connected.add(voter);
+        }
+      });
+      if (voters.isMajority(connected)) {
+        replacements.add(candidate);
+      }
+    });
     return replacements;
   }
 

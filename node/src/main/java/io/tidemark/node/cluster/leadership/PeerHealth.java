@@ -44,10 +44,9 @@ public final class PeerHealth {
    */
   synchronized void poll(long appliedIndex) {
     nowMillis += ProgressWatch.POLL_MILLIS;
-    reports.forEach(
-        (peer, report) ->
-            lags.computeIfAbsent(peer, _ -> new IndexWaits())
-                .poll(appliedIndex, report.appliedIndex()));
+    reports.forEach((peer, report) ->
+        lags.computeIfAbsent(peer, _ -> new IndexWaits())
+            .poll(appliedIndex, report.appliedIndex()));
   }
 
   /** Records the response to a request that fills a packet. */
@@ -163,10 +162,9 @@ public final class PeerHealth {
   synchronized double lowestLateRatio(NodeName self) {
     int late =
         reports.entrySet().stream()
-            .mapToInt(
-                report ->
-                    lateResponses.getOrDefault(report.getKey().value(), 0)
-                        + report.getValue().lateResponses().getOrDefault(self.value(), 0))
+            .mapToInt(report ->
+                lateResponses.getOrDefault(report.getKey().value(), 0)
+                    + report.getValue().lateResponses().getOrDefault(self.value(), 0))
             .min()
             .orElse(0);
     return late / (2.0 * MemberHealth.RESPONSES);

@@ -79,11 +79,10 @@ final class Probes {
         testArchive ? cluster.canWriteArchive(voter) : CompletableFuture.completedFuture(true);
     return cluster
         .status(voter)
-        .thenCompose(
-            status ->
-                status.state() == MemberStatus.State.UP
-                    ? canWrite.thenApply(can -> Optional.of(response(status, can, commitIndex)))
-                    : CompletableFuture.completedFuture(Optional.empty()));
+        .thenCompose(status ->
+            status.state() == MemberStatus.State.UP
+                ? canWrite.thenApply(can -> Optional.of(response(status, can, commitIndex)))
+                : CompletableFuture.completedFuture(Optional.empty()));
   }
 
   private ProbeResult.Response response(MemberStatus status, boolean canWrite, long commitIndex) {

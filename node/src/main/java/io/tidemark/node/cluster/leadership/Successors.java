@@ -22,11 +22,10 @@ record Successors(Observation seen, @Nullable ProbeResult probe) {
     Set<Defect> own = defectsOfLeader();
     return trigger.better().stream()
         .filter(it -> passesProbe(it, trigger.reason()))
-        .filter(
-            it ->
-                defectsOf(it).stream()
-                    .noneMatch(
-                        defect -> defect.isGraverThan(trigger.defect()) && !own.contains(defect)))
+        .filter(it ->
+            defectsOf(it).stream()
+                .noneMatch(
+                    defect -> defect.isGraverThan(trigger.defect()) && !own.contains(defect)))
         .toList();
   }
 

@@ -94,10 +94,9 @@ record Trigger(Reason reason, Defect defect, List<Follower> better) {
     return new Trigger(
         Reason.ENTRIES_LOST,
         Defect.COMMITS_NOTHING,
-        seen.followers(
-            it ->
-                (isOverdue && it.replacesLostEntries())
-                    || (hangsAndIsCutOff && it.replacesBrokenLinks())));
+        seen.followers(it ->
+            (isOverdue && it.replacesLostEntries())
+                || (hangsAndIsCutOff && it.replacesBrokenLinks())));
   }
 
   /**
@@ -139,12 +138,11 @@ record Trigger(Reason reason, Defect defect, List<Follower> better) {
         Defect.SLOW,
         !writesSlowly && !appliesSlowly
             ? List.of()
-            : seen.majority(
-                it ->
-                    (writesSlowly && writesFaster(it.report(), leader.writing()))
-                        || (appliesSlowly
-                            && writesFaster(it.report(), leader.applying())
-                            && appliesQuickly(it))));
+            : seen.majority(it ->
+                (writesSlowly && writesFaster(it.report(), leader.writing()))
+                    || (appliesSlowly
+                        && writesFaster(it.report(), leader.applying())
+                        && appliesQuickly(it))));
   }
 
   private static Trigger isOutsideZone(Observation seen) {

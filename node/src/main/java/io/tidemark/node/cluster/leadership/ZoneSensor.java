@@ -69,15 +69,14 @@ final class ZoneSensor {
   private void observe(Map<NodeName, ProbeResult.Response> responses, int asked, long nowMillis) {
     Set<NodeName> servingNow = new HashSet<>();
     Set<NodeName> eligible = new HashSet<>();
-    responses.forEach(
-        (voter, response) -> {
-          if (response.serves()) {
-            servingNow.add(voter);
-          }
-          if (response.keepsUp() && response.inPreferredZone() && peers.of(voter).fitToLead()) {
-            eligible.add(voter);
-          }
-        });
+    responses.forEach((voter, response) -> {
+      if (response.serves()) {
+        servingNow.add(voter);
+      }
+      if (response.keepsUp() && response.inPreferredZone() && peers.of(voter).fitToLead()) {
+        eligible.add(voter);
+      }
+    });
     if (!servingNow.equals(serving)) {
       serving = servingNow;
       servingSinceMillis = nowMillis;

@@ -77,39 +77,37 @@ final class CheckpointExchange implements CheckpointOffers, AutoCloseable {
 
   /** Handles an offer, if it comes from the leader that this node follows. */
   CompletableFuture<OfferCheckpoint.Response> handle(OfferCheckpoint.Request request) {
-    return inBackground(
-        () -> {
-          NodeName leader = new NodeName(request.leader());
-          if (!leader.equals(division.leader())) {
-            throw new IOException("node %s does not follow %s".formatted(division.self(), leader));
-          }
-          DownloadProgress progress =
-              replica.applied().index() >= request.index()
-                  ? DownloadProgress.NOT_NEEDED
-                  : replica
-                      .checkpointReceiver()
-                      .offer(
-                          leader,
-                          request.manifestId(),
-                          source(leader, HostPort.parse(request.address())));
-          return new OfferCheckpoint.Response(
-              progress.complete(), progress.doneBytes(), progress.mismatch(), progress.problem());
-        });
+    return inBackground(() -> {
+      NodeName leader = new NodeName(request.leader());
+      if (!leader.equals(division.leader())) {
+        throw new IOException("node %s does not follow %s".formatted(division.self(), leader));
+      }
+      DownloadProgress progress =
+          replica.applied().index() >= request.index()
+              ? DownloadProgress.NOT_NEEDED
+              : replica
+                  .checkpointReceiver()
+                  .offer(
+                      leader,
+                      request.manifestId(),
+                      source(leader, HostPort.parse(request.address())));
+      return new OfferCheckpoint.Response(
+          progress.complete(), progress.doneBytes(), progress.mismatch(), progress.problem());
+    });
   }
 
   /** Handles a follower's request for a part of a file. */
   CompletableFuture<ReadCheckpoint.Response> handle(ReadCheckpoint.Request request) {
-    return inBackground(
-        () ->
-            new ReadCheckpoint.Response(
-                replica
-                    .checkpointSender()
-                    .read(
-                        new NodeName(request.node()),
-                        request.manifestId(),
-                        request.name(),
-                        request.offset(),
-                        request.length())));
+    return inBackground(() ->
+        new ReadCheckpoint.Response(
+            replica
+                .checkpointSender()
+                .read(
+                    new NodeName(request.node()),
+                    request.manifestId(),
+                    request.name(),
+                    request.offset(),
+                    request.length())));
   }
 
   @Override

@@ -157,11 +157,10 @@ final class ClusterInspector implements ChangePlan.ClusterAccess {
       return archiver
           .get()
           .faultOf(candidate)
-          .map(
-              fault ->
-                  ineligible(
-                      "node %s can't write the archive: %s. A voter needs the members' archive settings and credentials"
-                          .formatted(node, fault)))
+          .map(fault ->
+              ineligible(
+                  "node %s can't write the archive: %s. A voter needs the members' archive settings and credentials"
+                      .formatted(node, fault)))
           .orElse(null);
     } catch (CompletionException e) {
       return notYet("node %s has not tested the archive: %s".formatted(node, Causes.message(e)));

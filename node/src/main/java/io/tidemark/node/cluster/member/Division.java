@@ -241,12 +241,11 @@ final class Division implements MajorityWatch.Raft, ConnectionWatch.Raft {
    */
   CompletableFuture<RaftClientReply> transferLeadership(NodeName target, long timeoutMillis) {
     return leaveLeadership(RaftPeerId.valueOf(target.value()), timeoutMillis)
-        .whenComplete(
-            (_, thrown) -> {
-              if (thrown != null) {
-                stepDown();
-              }
-            });
+        .whenComplete((_, thrown) -> {
+          if (thrown != null) {
+            stepDown();
+          }
+        });
   }
 
   @Override
@@ -304,13 +303,12 @@ final class Division implements MajorityWatch.Raft, ConnectionWatch.Raft {
   /** Only the new half of a joint configuration, so that a removed member never comes back. */
   private List<RaftPeer> rewritten(RaftConfiguration now, RaftPeerRole role, int priority) {
     return now.getCurrentPeers(role).stream()
-        .map(
-            peer ->
-                RaftPeer.newBuilder(peer)
-                    .setAddress(addressOf(peer))
-                    .setPriority(priority)
-                    .setStartupRole(role)
-                    .build())
+        .map(peer ->
+            RaftPeer.newBuilder(peer)
+                .setAddress(addressOf(peer))
+                .setPriority(priority)
+                .setStartupRole(role)
+                .build())
         .toList();
   }
 
@@ -340,22 +338,19 @@ final class Division implements MajorityWatch.Raft, ConnectionWatch.Raft {
       ChangePlan.@Nullable Joining joins,
       RaftPeerRole role) {
     return names.stream()
-        .map(
-            name -> {
-              if (joins != null && joins.node().equals(name)) {
-                return RaftPeers.admittedAt(
-                    RaftServers.peer(name, joins.address(), role), joins.admittedAtIndex());
-              }
-              RaftPeer member =
-                  now.getPeer(
-                      RaftPeerId.valueOf(name.value()),
-                      RaftPeerRole.FOLLOWER,
-                      RaftPeerRole.LISTENER);
-              if (member == null) {
-                throw new IllegalStateException(name + " is no longer a member");
-              }
-              return RaftPeer.newBuilder(member).setStartupRole(role).build();
-            })
+        .map(name -> {
+          if (joins != null && joins.node().equals(name)) {
+            return RaftPeers.admittedAt(
+                RaftServers.peer(name, joins.address(), role), joins.admittedAtIndex());
+          }
+          RaftPeer member =
+              now.getPeer(
+                  RaftPeerId.valueOf(name.value()), RaftPeerRole.FOLLOWER, RaftPeerRole.LISTENER);
+          if (member == null) {
+            throw new IllegalStateException(name + " is no longer a member");
+          }
+          return RaftPeer.newBuilder(member).setStartupRole(role).build();
+        })
         .toList();
   }
 

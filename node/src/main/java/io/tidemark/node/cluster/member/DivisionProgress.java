@@ -98,14 +98,13 @@ final class DivisionProgress implements ProgressWatch.Raft, LeadershipService.Ra
     Map<NodeName, Long> stored = new TreeMap<>();
     division
         .silentMillis()
-        .forEach(
-            (follower, silentMillis) -> {
-              RaftPeerId id = RaftPeerId.valueOf(follower.value());
-              boolean votes = ratis.getRaftConf().getPeer(id) != null;
-              if (votes && silentMillis <= silenceMillisMax) {
-                stored.put(follower, control.matchIndex(id));
-              }
-            });
+        .forEach((follower, silentMillis) -> {
+          RaftPeerId id = RaftPeerId.valueOf(follower.value());
+          boolean votes = ratis.getRaftConf().getPeer(id) != null;
+          if (votes && silentMillis <= silenceMillisMax) {
+            stored.put(follower, control.matchIndex(id));
+          }
+        });
     return stored;
   }
 

@@ -44,9 +44,8 @@ final class Leadership {
         new HandOver.Request(division.clusterId(), to == null ? null : to.value(), timeoutMillis);
     return client
         .call(leader, address, PeerRpc.HAND_OVER, request, timeoutMillis)
-        .exceptionally(
-            thrown ->
-                failed("leader %s did not respond: %s".formatted(leader, Causes.message(thrown))));
+        .exceptionally(thrown ->
+            failed("leader %s did not respond: %s".formatted(leader, Causes.message(thrown))));
   }
 
   /**
@@ -75,11 +74,10 @@ final class Leadership {
     return division
         .transferLeadership(successor, timeoutMillis)
         .thenApply(reply -> toResponse(reply, successor))
-        .exceptionally(
-            thrown ->
-                failed(
-                    "the transfer to %s failed, so the leader steps down for an election (%s)"
-                        .formatted(successor, Causes.message(thrown))))
+        .exceptionally(thrown ->
+            failed(
+                "the transfer to %s failed, so the leader steps down for an election (%s)"
+                    .formatted(successor, Causes.message(thrown))))
         .completeOnTimeout(
             failed("%s did not take over within %d ms".formatted(successor, timeoutMillis)),
             timeoutMillis,

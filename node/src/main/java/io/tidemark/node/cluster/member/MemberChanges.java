@@ -104,11 +104,10 @@ final class MemberChanges implements MembershipChanger {
             leader, address, PeerRpc.CHANGE_MEMBERS, request(change, timeoutMillis), timeoutMillis)
         .thenApply(
             response -> new Result(response.verdict(), response.membersIndex(), response.detail()))
-        .exceptionally(
-            thrown ->
-                Result.notDone(
-                    Verdict.UNKNOWN,
-                    "leader %s did not respond: %s".formatted(leader, Causes.message(thrown))));
+        .exceptionally(thrown ->
+            Result.notDone(
+                Verdict.UNKNOWN,
+                "leader %s did not respond: %s".formatted(leader, Causes.message(thrown))));
   }
 
   private ChangeMembers.Request request(MemberChange change, long timeoutMillis) {
@@ -175,23 +174,21 @@ final class MemberChanges implements MembershipChanger {
             PeerRpc.STATUS,
             new Inquiry.Request(division.clusterId()),
             timeoutMillis)
-        .thenApply(
-            response ->
-                response.appliedIndex() < 0
-                    ? -1
-                    : Math.max(0, division.commitIndex() - response.appliedIndex()))
+        .thenApply(response ->
+            response.appliedIndex() < 0
+                ? -1
+                : Math.max(0, division.commitIndex() - response.appliedIndex()))
         .exceptionally(silent -> -1L)
-        .thenApply(
-            lag ->
-                Optional.of(
-                    new PendingMember(
-                        newcomer.node(),
-                        change.action() == MemberChange.Action.ADD_LISTENER
-                            ? MemberStatus.Role.LISTENER
-                            : MemberStatus.Role.VOTER,
-                        newcomer.address().toString(),
-                        change.action() == MemberChange.Action.REPLACE ? change.node() : null,
-                        lag)));
+        .thenApply(lag ->
+            Optional.of(
+                new PendingMember(
+                    newcomer.node(),
+                    change.action() == MemberChange.Action.ADD_LISTENER
+                        ? MemberStatus.Role.LISTENER
+                        : MemberStatus.Role.VOTER,
+                    newcomer.address().toString(),
+                    change.action() == MemberChange.Action.REPLACE ? change.node() : null,
+                    lag)));
   }
 
   /** Runs on its own thread and may block. */

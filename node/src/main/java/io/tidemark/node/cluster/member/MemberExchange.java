@@ -168,18 +168,16 @@ final class MemberExchange implements PeerExchange {
         System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(request.timeoutMillis()) / 4 * 3;
     return now.catchUp()
         .await(request.index(), request.timeoutMillis())
-        .thenCompose(
-            reached ->
-                reached
-                    ? now.issuers()
-                        .awaitApplied(
-                            request.index(),
-                            TimeUnit.NANOSECONDS.toMillis(issuersDeadline - System.nanoTime()))
-                        .thenApply(
-                            issuers ->
-                                new Applied.Response(true, now.division().appliedIndex(), issuers))
-                    : CompletableFuture.completedFuture(
-                        new Applied.Response(false, now.division().appliedIndex())));
+        .thenCompose(reached ->
+            reached
+                ? now.issuers()
+                    .awaitApplied(
+                        request.index(),
+                        TimeUnit.NANOSECONDS.toMillis(issuersDeadline - System.nanoTime()))
+                    .thenApply(issuers ->
+                        new Applied.Response(true, now.division().appliedIndex(), issuers))
+                : CompletableFuture.completedFuture(
+                    new Applied.Response(false, now.division().appliedIndex())));
   }
 
   @Override
@@ -247,10 +245,8 @@ final class MemberExchange implements PeerExchange {
                 by == null ? null : new NodeName(by),
                 request.expectedIndex()),
             request.timeoutMillis())
-        .thenApply(
-            result ->
-                new ChangeMembers.Response(
-                    result.verdict(), result.membersIndex(), result.detail()));
+        .thenApply(result ->
+            new ChangeMembers.Response(result.verdict(), result.membersIndex(), result.detail()));
   }
 
   @Override

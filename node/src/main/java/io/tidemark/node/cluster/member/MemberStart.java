@@ -320,13 +320,12 @@ public final class MemberStart {
   private void recordCluster(Identity identity) {
     new FormationRecord(config)
         .keep(identity.clusterId())
-        .ifPresent(
-            fault ->
-                LOG.warn(
-                    "node {} can't record its cluster outside its data directory: {}; set"
-                        + " cluster_id_file to a file on another disk that it can write",
-                    config.name(),
-                    fault));
+        .ifPresent(fault ->
+            LOG.warn(
+                "node {} can't record its cluster outside its data directory: {}; set"
+                    + " cluster_id_file to a file on another disk that it can write",
+                config.name(),
+                fault));
   }
 
   private static RaftStorageFiles storageOf(DataDirectory directory, Identity identity) {

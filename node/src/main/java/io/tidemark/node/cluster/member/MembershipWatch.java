@@ -138,12 +138,11 @@ final class MembershipWatch {
     SortedMap<NodeName, HostPort> addresses = new TreeMap<>();
     members
         .addresses()
-        .forEach(
-            (node, address) -> {
-              if (members.contains(node)) {
-                addresses.put(node, HostPort.parse(address));
-              }
-            });
+        .forEach((node, address) -> {
+          if (members.contains(node)) {
+            addresses.put(node, HostPort.parse(address));
+          }
+        });
     return addresses;
   }
 }

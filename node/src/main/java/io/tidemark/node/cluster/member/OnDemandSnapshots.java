@@ -47,15 +47,14 @@ final class OnDemandSnapshots {
     long begun = ticker.nanos();
     LogPosition before = source.newest();
     return begin()
-        .thenApply(
-            newest ->
-                new SnapshotResult(
-                    newest.equals(before) ? Verdict.UNCHANGED : Verdict.TAKEN,
-                    newest.term(),
-                    newest.index(),
-                    source.newestBytes(),
-                    TimeUnit.NANOSECONDS.toMillis(ticker.nanos() - begun),
-                    ""))
+        .thenApply(newest ->
+            new SnapshotResult(
+                newest.equals(before) ? Verdict.UNCHANGED : Verdict.TAKEN,
+                newest.term(),
+                newest.index(),
+                source.newestBytes(),
+                TimeUnit.NANOSECONDS.toMillis(ticker.nanos() - begun),
+                ""))
         .exceptionally(thrown -> SnapshotResult.notTaken(Verdict.FAILED, Causes.message(thrown)))
         .whenComplete((take, thrown) -> taking.set(false));
   }

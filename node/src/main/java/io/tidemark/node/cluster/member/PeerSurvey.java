@@ -114,12 +114,11 @@ final class PeerSurvey implements Peers {
     long sentNanos = ticker.nanos();
     List<CompletableFuture<MemberStatus>> statuses = new ArrayList<>();
     allMembers()
-        .forEach(
-            (name, address) -> {
-              MemberStatus.Role role =
-                  voters.containsKey(name) ? MemberStatus.Role.VOTER : MemberStatus.Role.LISTENER;
-              statuses.add(requestStatus(name, role, address, sentNanos, timeoutMillis));
-            });
+        .forEach((name, address) -> {
+          MemberStatus.Role role =
+              voters.containsKey(name) ? MemberStatus.Role.VOTER : MemberStatus.Role.LISTENER;
+          statuses.add(requestStatus(name, role, address, sentNanos, timeoutMillis));
+        });
     return all(statuses);
   }
 
@@ -135,13 +134,12 @@ final class PeerSurvey implements Peers {
   private CompletableFuture<MemberStatus> requestStatus(
       NodeName name, MemberStatus.Role role, HostPort address, long sentNanos, long timeoutMillis) {
     return inquire(name, address, true, timeoutMillis)
-        .thenCompose(
-            response ->
-                division.clusterId().equals(response.clusterId())
-                    ? CompletableFuture.completedFuture(
-                        status(name, role, address, response, sinceMillis(sentNanos) / 2))
-                    : awaitsRejoin(name, address, response, timeoutMillis - sinceMillis(sentNanos))
-                        .thenApply(awaits -> down(name, role, address.toString(), awaits)))
+        .thenCompose(response ->
+            division.clusterId().equals(response.clusterId())
+                ? CompletableFuture.completedFuture(
+                    status(name, role, address, response, sinceMillis(sentNanos) / 2))
+                : awaitsRejoin(name, address, response, timeoutMillis - sinceMillis(sentNanos))
+                    .thenApply(awaits -> down(name, role, address.toString(), awaits)))
         .exceptionally(thrown -> down(name, role, address.toString(), false));
   }
 
@@ -190,17 +188,15 @@ final class PeerSurvey implements Peers {
     Set<Long> acknowledged = new HashSet<>();
     Map<NodeName, Boolean> reached = new TreeMap<>();
     members().forEach(member -> reached.put(member, false));
-    responses.forEach(
-        (member, response) -> {
-          reached.put(member, response.reached());
-          acknowledged.addAll(response.issuers());
-        });
+    responses.forEach((member, response) -> {
+      reached.put(member, response.reached());
+      acknowledged.addAll(response.issuers());
+    });
     issuers
         .get()
-        .forEach(
-            (number, issuer) ->
-                reached.merge(
-                    issuer.name(), acknowledged.contains(number.value()), Boolean::logicalAnd));
+        .forEach((number, issuer) ->
+            reached.merge(
+                issuer.name(), acknowledged.contains(number.value()), Boolean::logicalAnd));
     reached.values().removeIf(has -> !has);
     return List.copyOf(reached.keySet());
   }
@@ -258,21 +254,18 @@ final class PeerSurvey implements Peers {
       boolean reload, long timeoutMillis) {
     ReportKeys.Request request = new ReportKeys.Request(division.clusterId(), reload);
     return pending(PENDING_MILLIS_MAX)
-        .thenCompose(
-            joining -> {
-              SortedMap<NodeName, HostPort> members = allMembers();
-              joining.ifPresent(
-                  node -> members.put(node.name(), HostPort.parse(node.raftAddress())));
-              SortedMap<NodeName, Optional<EncryptionKeyReport>> reports =
-                  new ConcurrentSkipListMap<>();
-              List<CompletableFuture<Void>> received = new ArrayList<>();
-              members.forEach(
-                  (name, address) ->
-                      received.add(
-                          keyReport(name, address, request, timeoutMillis)
-                              .thenAccept(report -> reports.put(name, report))));
-              return all(received).thenApply(_ -> reports);
-            });
+        .thenCompose(joining -> {
+          SortedMap<NodeName, HostPort> members = allMembers();
+          joining.ifPresent(node -> members.put(node.name(), HostPort.parse(node.raftAddress())));
+          SortedMap<NodeName, Optional<EncryptionKeyReport>> reports =
+              new ConcurrentSkipListMap<>();
+          List<CompletableFuture<Void>> received = new ArrayList<>();
+          members.forEach((name, address) ->
+              received.add(
+                  keyReport(name, address, request, timeoutMillis)
+                      .thenAccept(report -> reports.put(name, report))));
+          return all(received).thenApply(_ -> reports);
+        });
   }
 
   private CompletableFuture<Optional<EncryptionKeyReport>> keyReport(
@@ -331,15 +324,13 @@ final class PeerSurvey implements Peers {
     SortedMap<NodeName, CompletableFuture<Inquiry.Response>> inquiries = new TreeMap<>();
     division
         .voters()
-        .forEach(
-            (name, address) -> {
-              if (!name.equals(division.self())) {
-                inquiries.put(
-                    name,
-                    inquire(name, address, false, timeoutMillis)
-                        .thenApply(this::requireSameCluster));
-              }
-            });
+        .forEach((name, address) -> {
+          if (!name.equals(division.self())) {
+            inquiries.put(
+                name,
+                inquire(name, address, false, timeoutMillis).thenApply(this::requireSameCluster));
+          }
+        });
     return inquiries;
   }
 
@@ -352,10 +343,9 @@ final class PeerSurvey implements Peers {
     return client
         .call(
             name, address, PeerRpc.PROBE, new Probe.Request(division.self().value()), timeoutMillis)
-        .thenApply(
-            probe ->
-                probe.phase() == Probe.Phase.APPLICANT
-                    && division.clusterId().equals(probe.clusterId()));
+        .thenApply(probe ->
+            probe.phase() == Probe.Phase.APPLICANT
+                && division.clusterId().equals(probe.clusterId()));
   }
 
   private Inquiry.Response requireSameCluster(Inquiry.Response response) {

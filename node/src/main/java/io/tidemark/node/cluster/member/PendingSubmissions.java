@@ -50,15 +50,14 @@ final class PendingSubmissions {
     InFlight request = new InFlight(leader, timeoutMillis, ticker.nanos());
     all.add(request);
     var _ =
-        response.whenComplete(
-            (submission, thrown) -> {
-              all.remove(request);
-              if (thrown == null) {
-                request.response.complete(submission);
-              } else {
-                request.response.completeExceptionally(thrown);
-              }
-            });
+        response.whenComplete((submission, thrown) -> {
+          all.remove(request);
+          if (thrown == null) {
+            request.response.complete(submission);
+          } else {
+            request.response.completeExceptionally(thrown);
+          }
+        });
     return request.response;
   }
 

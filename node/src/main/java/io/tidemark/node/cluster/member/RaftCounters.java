@@ -65,12 +65,11 @@ final class RaftCounters implements CounterRoute.Member, CounterExchange {
     NodeName self = self();
     division
         .voters()
-        .forEach(
-            (voter, address) -> {
-              if (!voter.equals(self)) {
-                terms.put(voter, streams.send(voter, address, CounterFrames.NO_TERM, List.of()));
-              }
-            });
+        .forEach((voter, address) -> {
+          if (!voter.equals(self)) {
+            terms.put(voter, streams.send(voter, address, CounterFrames.NO_TERM, List.of()));
+          }
+        });
     return terms;
   }
 

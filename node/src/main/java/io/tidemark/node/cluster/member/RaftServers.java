@@ -122,14 +122,13 @@ final class RaftServers {
     return RaftGroup.valueOf(
         id,
         identity.members().peers().entrySet().stream()
-            .map(
-                member ->
-                    peer(
-                        member.getKey(),
-                        member.getValue(),
-                        identity.members().listeners().contains(member.getKey())
-                            ? RaftPeerRole.LISTENER
-                            : RaftPeerRole.FOLLOWER))
+            .map(member ->
+                peer(
+                    member.getKey(),
+                    member.getValue(),
+                    identity.members().listeners().contains(member.getKey())
+                        ? RaftPeerRole.LISTENER
+                        : RaftPeerRole.FOLLOWER))
             .toList());
   }
 

@@ -86,11 +86,10 @@ final class ReadRounds {
     }
     return catchUp
         .await(index, PART_MILLIS_MAX)
-        .thenApply(
-            reached ->
-                reached
-                    ? new ReadPoint.Reached(applied.get())
-                    : unreachable("this node is behind: it has not applied index " + index));
+        .thenApply(reached ->
+            reached
+                ? new ReadPoint.Reached(applied.get())
+                : unreachable("this node is behind: it has not applied index " + index));
   }
 
   private static ReadPoint unreachable(String detail) {

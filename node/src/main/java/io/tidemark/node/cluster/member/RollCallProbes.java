@@ -53,24 +53,23 @@ record RollCallProbes(
     long sentNanos = ticker.nanos();
     return client
         .call(member, address, PeerRpc.PROBE, request, millisMax)
-        .whenComplete(
-            (response, thrown) -> {
-              MemberHealth report =
-                  thrown == null && division.clusterId().equals(response.clusterId())
-                      ? response.health()
-                      : null;
-              if (report == null) {
-                health.failed(member);
-              } else {
-                health.responded(
-                    member, report, TimeUnit.NANOSECONDS.toMillis(ticker.nanos() - sentNanos));
-              }
-              if (thrown != null) {
-                client.disconnect(address);
-              } else if (leaving) {
-                membership.onReport(response);
-              }
-            });
+        .whenComplete((response, thrown) -> {
+          MemberHealth report =
+              thrown == null && division.clusterId().equals(response.clusterId())
+                  ? response.health()
+                  : null;
+          if (report == null) {
+            health.failed(member);
+          } else {
+            health.responded(
+                member, report, TimeUnit.NANOSECONDS.toMillis(ticker.nanos() - sentNanos));
+          }
+          if (thrown != null) {
+            client.disconnect(address);
+          } else if (leaving) {
+            membership.onReport(response);
+          }
+        });
   }
 
   /** Tests whether full packets arrive. Never fails, because it needs no quick retry. */
@@ -78,16 +77,15 @@ record RollCallProbes(
     Probe.Request request = new Probe.Request(division.self().value(), true, PADDING);
     return largeClient
         .call(member, address, PeerRpc.PROBE, request, CONNECTED_MILLIS_MAX)
-        .handle(
-            (response, thrown) -> {
-              if (thrown != null) {
-                health.largeFailed(member);
-                largeClient.disconnect(address);
-              } else if (division.clusterId().equals(response.clusterId())) {
-                health.respondedToLarge(member);
-              }
-              return thrown == null;
-            });
+        .handle((response, thrown) -> {
+          if (thrown != null) {
+            health.largeFailed(member);
+            largeClient.disconnect(address);
+          } else if (division.clusterId().equals(response.clusterId())) {
+            health.respondedToLarge(member);
+          }
+          return thrown == null;
+        });
   }
 
   void close() {

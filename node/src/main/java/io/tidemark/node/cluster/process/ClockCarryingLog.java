@@ -52,11 +52,10 @@ public final class ClockCarryingLog implements LogWriter {
   private CompletableFuture<Submission> submitAfter(
       CompletableFuture<Void> recent, Entry entry, long timeoutMillis) {
     long begun = ticker.nanos();
-    return recent.thenCompose(
-        _ -> {
-          long waitedMillis = TimeUnit.NANOSECONDS.toMillis(ticker.nanos() - begun);
-          return withClocks(entry, Math.max(timeoutMillis - waitedMillis, timeoutMillis / 2));
-        });
+    return recent.thenCompose(_ -> {
+      long waitedMillis = TimeUnit.NANOSECONDS.toMillis(ticker.nanos() - begun);
+      return withClocks(entry, Math.max(timeoutMillis - waitedMillis, timeoutMillis / 2));
+    });
   }
 
   private CompletableFuture<Submission> withClocks(Entry entry, long timeoutMillis) {

@@ -69,13 +69,12 @@ public final class ClockReports {
       var _ =
           proposer
               .propose(new IncarnationCommand.ReportClock(), RequestContext.ofNode())
-              .thenAccept(
-                  proposal -> {
-                    if (wasRequested && !(proposal instanceof Proposal.Decided)) {
-                      requested = true;
-                    }
-                    reporting.set(false);
-                  });
+              .thenAccept(proposal -> {
+                if (wasRequested && !(proposal instanceof Proposal.Decided)) {
+                  requested = true;
+                }
+                reporting.set(false);
+              });
     }
   }
 

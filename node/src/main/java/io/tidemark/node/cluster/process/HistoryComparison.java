@@ -126,10 +126,9 @@ public final class HistoryComparison {
 
   private static String describe(Sample own, Sample other) {
     return own.differences(other).stream()
-        .map(
-            table ->
-                "%s has %s here and %s there"
-                    .formatted(table, own.tables().get(table), other.tables().get(table)))
+        .map(table ->
+            "%s has %s here and %s there"
+                .formatted(table, own.tables().get(table), other.tables().get(table)))
         .collect(Collectors.joining(", ", "at log index " + own.index() + " (", ")"));
   }
 

@@ -49,12 +49,10 @@ public final class LeaderClocks {
     long begun = ticker.nanos();
     return clocks
         .recent()
-        .thenCompose(
-            _ -> {
-              long leftMillis =
-                  timeoutMillis - TimeUnit.NANOSECONDS.toMillis(ticker.nanos() - begun);
-              return log.apply(withClocks(entry), Math.max(leftMillis, timeoutMillis / 2));
-            });
+        .thenCompose(_ -> {
+          long leftMillis = timeoutMillis - TimeUnit.NANOSECONDS.toMillis(ticker.nanos() - begun);
+          return log.apply(withClocks(entry), Math.max(leftMillis, timeoutMillis / 2));
+        });
   }
 
   /** Leaves an entry unchanged if this version can't reproduce it, or if the clocks don't fit. */

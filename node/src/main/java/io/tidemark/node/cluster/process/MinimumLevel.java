@@ -67,12 +67,11 @@ public final class MinimumLevel {
   /** Returns what the node waits for until {@link #isReached}. */
   public String waitsFor() {
     String missing =
-        state.read(
-            view ->
-                view.cluster().members().voters().stream()
-                    .filter(voter -> announced(view, voter) < FeatureLevel.SERVED_MIN)
-                    .map(NodeName::value)
-                    .collect(Collectors.joining(", ")));
+        state.read(view ->
+            view.cluster().members().voters().stream()
+                .filter(voter -> announced(view, voter) < FeatureLevel.SERVED_MIN)
+                .map(NodeName::value)
+                .collect(Collectors.joining(", ")));
     return "the cluster is at feature level %d, and serves from level %d on"
             .formatted(level(), FeatureLevel.SERVED_MIN)
         + (missing.isEmpty()
@@ -85,12 +84,11 @@ public final class MinimumLevel {
     return () ->
         announcement
             .level()
-            .thenCompose(
-                level ->
-                    level.isEmpty()
-                        ? CompletableFuture.completedFuture(level)
-                        : exitBesideEarlierRelease()
-                            .thenApply(exited -> exited ? OptionalInt.empty() : level));
+            .thenCompose(level ->
+                level.isEmpty()
+                    ? CompletableFuture.completedFuture(level)
+                    : exitBesideEarlierRelease()
+                        .thenApply(exited -> exited ? OptionalInt.empty() : level));
   }
 
   /**

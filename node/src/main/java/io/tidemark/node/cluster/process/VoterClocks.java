@@ -125,12 +125,11 @@ public final class VoterClocks {
 
   private Map<NodeName, Long> readingsSince(long sinceNanos) {
     Map<NodeName, Long> readings = new HashMap<>();
-    latest.forEach(
-        (node, reading) -> {
-          if (!node.equals(self) && reading.requestedNanos() - sinceNanos >= 0) {
-            readings.put(node, reading.millis());
-          }
-        });
+    latest.forEach((node, reading) -> {
+      if (!node.equals(self) && reading.requestedNanos() - sinceNanos >= 0) {
+        readings.put(node, reading.millis());
+      }
+    });
     return readings;
   }
 
@@ -142,13 +141,11 @@ public final class VoterClocks {
     voters = Set.copyOf(responses.keySet());
     CompletableFuture<?>[] stored =
         responses.entrySet().stream()
-            .map(
-                response ->
-                    response
-                        .getValue()
-                        .thenAccept(
-                            millis ->
-                                store(response.getKey(), new Reading(millis, requested), round)))
+            .map(response ->
+                response
+                    .getValue()
+                    .thenAccept(
+                        millis -> store(response.getKey(), new Reading(millis, requested), round)))
             .toArray(CompletableFuture[]::new);
     var _ = CompletableFuture.allOf(stored).whenComplete((_, _) -> round.complete(null));
   }

@@ -72,12 +72,11 @@ public final class ReadIndexes {
     }
     Set<NodeName> confirmed = ConcurrentHashMap.newKeySet();
     confirmed.add(raft.self());
-    votes.forEach(
-        (voter, itsTerm) -> {
-          if (confirms(itsTerm, term)) {
-            confirmed.add(voter);
-          }
-        });
+    votes.forEach((voter, itsTerm) -> {
+      if (confirms(itsTerm, term)) {
+        confirmed.add(voter);
+      }
+    });
     CompletableFuture<Long> result = new CompletableFuture<>();
     if (raft.isMajority(confirmed)) {
       result.complete(commitIndex);
@@ -91,15 +90,14 @@ public final class ReadIndexes {
       counted.add(
           inquiry
               .getValue()
-              .thenAccept(
-                  itsTerm -> {
-                    if (confirms(itsTerm, term)) {
-                      confirmed.add(inquiry.getKey());
-                      if (raft.isMajority(confirmed) && raft.term() == term) {
-                        result.complete(commitIndex);
-                      }
-                    }
-                  }));
+              .thenAccept(itsTerm -> {
+                if (confirms(itsTerm, term)) {
+                  confirmed.add(inquiry.getKey());
+                  if (raft.isMajority(confirmed) && raft.term() == term) {
+                    result.complete(commitIndex);
+                  }
+                }
+              }));
     }
     var _ =
         CompletableFuture.allOf(counted.toArray(CompletableFuture[]::new))

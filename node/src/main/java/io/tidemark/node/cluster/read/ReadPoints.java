@@ -83,14 +83,13 @@ public final class ReadPoints {
     var _ =
         round
             .get()
-            .thenAccept(
-                point -> {
-                  synchronized (this) {
-                    running--;
-                  }
-                  stopAwaiting(started);
-                  started.complete(point);
-                });
+            .thenAccept(point -> {
+              synchronized (this) {
+                running--;
+              }
+              stopAwaiting(started);
+              started.complete(point);
+            });
     if (!started.isDone()) {
       onceSlow.execute(() -> stopAwaiting(started));
     }

@@ -112,9 +112,8 @@ public final class AddressBook implements PeerRoutes.Addresses {
   /** Returns the same members with the pending move, if any, applied. */
   public SortedMap<NodeName, HostPort> current(Map<NodeName, HostPort> members) {
     SortedMap<NodeName, HostPort> current = new TreeMap<>();
-    members.forEach(
-        (name, address) ->
-            current.put(name, HostPort.parse(current(name.value(), address.toString()))));
+    members.forEach((name, address) ->
+        current.put(name, HostPort.parse(current(name.value(), address.toString()))));
     return current;
   }
 
@@ -156,15 +155,14 @@ public final class AddressBook implements PeerRoutes.Addresses {
   private SortedMap<String, List<String>> formerWith(
       Map<NodeName, HostPort> before, Map<NodeName, HostPort> after) {
     SortedMap<String, List<String>> former = new TreeMap<>(stored.former());
-    before.forEach(
-        (name, address) -> {
-          if (!address.equals(after.get(name))) {
-            List<String> all = new ArrayList<>(former.getOrDefault(name.value(), List.of()));
-            all.remove(address.toString());
-            all.addFirst(address.toString());
-            former.put(name.value(), all.stream().limit(FORMER_MAX).toList());
-          }
-        });
+    before.forEach((name, address) -> {
+      if (!address.equals(after.get(name))) {
+        List<String> all = new ArrayList<>(former.getOrDefault(name.value(), List.of()));
+        all.remove(address.toString());
+        all.addFirst(address.toString());
+        former.put(name.value(), all.stream().limit(FORMER_MAX).toList());
+      }
+    });
     return former;
   }
 

@@ -96,12 +96,11 @@ public final class ClusterMove {
 
   /** Completes step 2, which writes two files. */
   public void updateIdentity() throws IOException {
-    directory.update(
-        known ->
-            known.withMembers(
-                addressBook.current(known.members().peers()),
-                known.members().listeners(),
-                known.members().index()));
+    directory.update(known ->
+        known.withMembers(
+            addressBook.current(known.members().peers()),
+            known.members().listeners(),
+            known.members().index()));
   }
 
   /** Step 3; returns at once if no move is waiting for it. */
@@ -172,14 +171,13 @@ public final class ClusterMove {
     SortedMap<NodeName, Probe.Response> probes = new TreeMap<>();
     new ProbeRounds(config.name(), members, client)
         .probeAll()
-        .forEach(
-            (name, response) -> {
-              if (response instanceof ProbeRounds.ProbeResult.Responded(Probe.Response probe)
-                  && identity().clusterId().equals(probe.clusterId())
-                  && test.test(probe)) {
-                probes.put(name, probe);
-              }
-            });
+        .forEach((name, response) -> {
+          if (response instanceof ProbeRounds.ProbeResult.Responded(Probe.Response probe)
+              && identity().clusterId().equals(probe.clusterId())
+              && test.test(probe)) {
+            probes.put(name, probe);
+          }
+        });
     return probes;
   }
 

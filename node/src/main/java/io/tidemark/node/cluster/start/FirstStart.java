@@ -232,10 +232,8 @@ public final class FirstStart {
   private boolean isFormed() {
     return directory
         .identity()
-        .filter(
-            identity ->
-                identity.phase() == Identity.Phase.FORMED
-                    || identity.phase() == Identity.Phase.JOINING)
+        .filter(identity ->
+            identity.phase() == Identity.Phase.FORMED || identity.phase() == Identity.Phase.JOINING)
         .isPresent();
   }
 

@@ -134,12 +134,11 @@ public final class MembershipCheck {
       throws StartRefusedException {
     SortedSet<NodeName> voters = latest.voters();
     SortedMap<NodeName, ObservedProgress> observed = new TreeMap<>();
-    probes.forEach(
-        (name, probe) -> {
-          if (voters.contains(name)) {
-            observed.put(name, probe.seen());
-          }
-        });
+    probes.forEach((name, probe) -> {
+      if (voters.contains(name)) {
+        observed.put(name, probe.seen());
+      }
+    });
     // A joining node votes once its log has reached its admission.
     boolean votes =
         voters.contains(config.name())
@@ -172,16 +171,15 @@ public final class MembershipCheck {
   private SortedMap<NodeName, Probe.Response> ofThisCluster(
       SortedMap<NodeName, ProbeRounds.ProbeResult> responses) {
     SortedMap<NodeName, Probe.Response> probes = new TreeMap<>();
-    responses.forEach(
-        (name, response) -> {
-          if (response instanceof ProbeRounds.ProbeResult.Responded(Probe.Response probe)
-              && identity.clusterId().equals(probe.clusterId())
-              && (probe.phase() == Probe.Phase.FORMED
-                  || probe.phase() == Probe.Phase.PREPARED
-                  || probe.phase() == Probe.Phase.JOINING)) {
-            probes.put(name, probe);
-          }
-        });
+    responses.forEach((name, response) -> {
+      if (response instanceof ProbeRounds.ProbeResult.Responded(Probe.Response probe)
+          && identity.clusterId().equals(probe.clusterId())
+          && (probe.phase() == Probe.Phase.FORMED
+              || probe.phase() == Probe.Phase.PREPARED
+              || probe.phase() == Probe.Phase.JOINING)) {
+        probes.put(name, probe);
+      }
+    });
     return probes;
   }
 
@@ -246,21 +244,17 @@ public final class MembershipCheck {
     Inquiry.Request request = new Inquiry.Request(identity.clusterId());
     List<CompletableFuture<Long>> terms =
         latest.addresses().entrySet().stream()
-            .map(
-                member ->
-                    client
-                        .call(
-                            member.getKey(),
-                            member.getValue(),
-                            PeerRpc.STATUS,
-                            request,
-                            ProbeRounds.PROBE_MILLIS_MAX)
-                        .thenApply(
-                            status ->
-                                status.commitIndex() >= identity.members().index()
-                                    ? status.term()
-                                    : 0)
-                        .exceptionally(_ -> 0L))
+            .map(member ->
+                client
+                    .call(
+                        member.getKey(),
+                        member.getValue(),
+                        PeerRpc.STATUS,
+                        request,
+                        ProbeRounds.PROBE_MILLIS_MAX)
+                    .thenApply(status ->
+                        status.commitIndex() >= identity.members().index() ? status.term() : 0)
+                    .exceptionally(_ -> 0L))
             .toList();
     return terms.stream()
         .mapToLong(CompletableFuture::join)

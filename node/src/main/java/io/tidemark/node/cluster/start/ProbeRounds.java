@@ -50,12 +50,11 @@ public final class ProbeRounds {
   /** Probes every peer once. Blocks until each has responded or timed out. */
   SortedMap<NodeName, ProbeResult> probeAll() {
     SortedMap<NodeName, CompletableFuture<ProbeResult>> calls = new TreeMap<>();
-    peers.forEach(
-        (name, address) -> {
-          if (!name.equals(self)) {
-            calls.put(name, probeOne(name, address));
-          }
-        });
+    peers.forEach((name, address) -> {
+      if (!name.equals(self)) {
+        calls.put(name, probeOne(name, address));
+      }
+    });
     SortedMap<NodeName, ProbeResult> responses = new TreeMap<>();
     calls.forEach((name, call) -> responses.put(name, call.join()));
     return responses;

@@ -115,10 +115,9 @@ public final class SkipAgreement {
     String text = text(wanted.get());
     List<NodeName> missing =
         responses.keySet().stream()
-            .filter(
-                name ->
-                    !members.containsKey(name)
-                        || !text.equals(members.getOrDefault(name, Probe.Skips.NONE).offered()))
+            .filter(name ->
+                !members.containsKey(name)
+                    || !text.equals(members.getOrDefault(name, Probe.Skips.NONE).offered()))
             .toList();
     if (missing.isEmpty()) {
       entries.skip(wanted.get());
@@ -142,14 +141,13 @@ public final class SkipAgreement {
   private SortedMap<NodeName, Probe.Skips> members(
       Map<NodeName, ProbeRounds.ProbeResult> responses) {
     SortedMap<NodeName, Probe.Skips> members = new TreeMap<>();
-    responses.forEach(
-        (name, response) -> {
-          if (response instanceof ProbeRounds.ProbeResult.Responded(Probe.Response probe)
-              && clusterId.equals(probe.clusterId())
-              && probe.skips() != null) {
-            members.put(name, probe.skips());
-          }
-        });
+    responses.forEach((name, response) -> {
+      if (response instanceof ProbeRounds.ProbeResult.Responded(Probe.Response probe)
+          && clusterId.equals(probe.clusterId())
+          && probe.skips() != null) {
+        members.put(name, probe.skips());
+      }
+    });
     return members;
   }
 

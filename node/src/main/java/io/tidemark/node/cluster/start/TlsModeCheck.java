@@ -43,12 +43,11 @@ public final class TlsModeCheck {
    */
   public void require(SortedMap<NodeName, HostPort> peers) throws StartRefusedException {
     SortedMap<NodeName, CompletableFuture<Optional<PeerTlsMode>>> modes = new TreeMap<>();
-    peers.forEach(
-        (peer, address) -> {
-          if (!peer.equals(config.name())) {
-            modes.put(peer, requestMode(peer, address));
-          }
-        });
+    peers.forEach((peer, address) -> {
+      if (!peer.equals(config.name())) {
+        modes.put(peer, requestMode(peer, address));
+      }
+    });
     for (Map.Entry<NodeName, HostPort> peer : peers.entrySet()) {
       CompletableFuture<Optional<PeerTlsMode>> request = modes.get(peer.getKey());
       Optional<PeerTlsMode> found = request == null ? Optional.empty() : request.join();

@@ -53,10 +53,9 @@ public record HostNames(List<String> values) {
           names == null
               ? List.of()
               : names.stream()
-                  .filter(
-                      name ->
-                          name.getFirst().equals(GeneralName.dNSName)
-                              || name.getFirst().equals(GeneralName.iPAddress))
+                  .filter(name ->
+                      name.getFirst().equals(GeneralName.dNSName)
+                          || name.getFirst().equals(GeneralName.iPAddress))
                   .map(name -> String.valueOf(name.get(1)))
                   .toList());
     } catch (CertificateParsingException e) {
@@ -67,11 +66,9 @@ public record HostNames(List<String> values) {
   GeneralNames alternativeNames() {
     return new GeneralNames(
         values.stream()
-            .map(
-                host ->
-                    new GeneralName(
-                        IPAddress.isValid(host) ? GeneralName.iPAddress : GeneralName.dNSName,
-                        host))
+            .map(host ->
+                new GeneralName(
+                    IPAddress.isValid(host) ? GeneralName.iPAddress : GeneralName.dNSName, host))
             .toArray(GeneralName[]::new));
   }
 

@@ -75,17 +75,16 @@ public final class ConnectionWatch {
     long now = ticker.nanos();
     SortedMap<NodeName, Long> silent = raft.unresponsiveMillis();
     last.keySet().retainAll(silent.keySet());
-    silent.forEach(
-        (peer, millis) -> {
-          Attempt before = last.get(peer);
-          if (millis <= silenceMillisMax) {
-            last.remove(peer);
-          } else if (before == null || hasTimedOut(before, now)) {
-            last.put(peer, new Attempt(before == null ? 1 : before.number() + 1, now));
-            LOG.debug("peer {} has been silent for {} ms: reconnecting", peer, millis);
-            raft.reconnect(peer);
-          }
-        });
+    silent.forEach((peer, millis) -> {
+      Attempt before = last.get(peer);
+      if (millis <= silenceMillisMax) {
+        last.remove(peer);
+      } else if (before == null || hasTimedOut(before, now)) {
+        last.put(peer, new Attempt(before == null ? 1 : before.number() + 1, now));
+        LOG.debug("peer {} has been silent for {} ms: reconnecting", peer, millis);
+        raft.reconnect(peer);
+      }
+    });
   }
 
   private boolean hasTimedOut(Attempt attempt, long now) {

@@ -36,15 +36,14 @@ public final class FollowerWatch {
   public void poll() {
     Map<NodeName, Long> silent = silentMillis.get();
     gone.retainAll(silent.keySet());
-    silent.forEach(
-        (follower, millis) -> {
-          // Ratis starts a new appender as if its follower had been silent for one timeout.
-          if (millis > 2 * electionMillisMax && gone.add(follower)) {
-            log.warn(
-                "peer {} has not responded for {} ms; it is down or unreachable", follower, millis);
-          } else if (millis < electionMillisMax && gone.remove(follower)) {
-            log.info("peer {} responds again", follower);
-          }
-        });
+    silent.forEach((follower, millis) -> {
+      // Ratis starts a new appender as if its follower had been silent for one timeout.
+      if (millis > 2 * electionMillisMax && gone.add(follower)) {
+        log.warn(
+            "peer {} has not responded for {} ms; it is down or unreachable", follower, millis);
+      } else if (millis < electionMillisMax && gone.remove(follower)) {
+        log.info("peer {} responds again", follower);
+      }
+    });
   }
 }

@@ -45,15 +45,14 @@ public final class PeerProgressWatch {
     Membership members = state.read(view -> view.cluster().members());
     heldIndexes
         .get()
-        .forEach(
-            (node, held) -> {
-              // Ratis also reports 0 for a member that it has never heard from, and it includes
-              // joining nodes whose
-              // addition may be aborted.
-              if (held > 0 && members.contains(node)) {
-                progressStore.record(node, new ObservedProgress(0, "", held));
-              }
-            });
+        .forEach((node, held) -> {
+          // Ratis also reports 0 for a member that it has never heard from, and it includes
+          // joining nodes whose
+          // addition may be aborted.
+          if (held > 0 && members.contains(node)) {
+            progressStore.record(node, new ObservedProgress(0, "", held));
+          }
+        });
   }
 
   /** Records the current progress, and writes it to disk. If that fails, the next call retries. */
@@ -70,14 +69,13 @@ public final class PeerProgressWatch {
     SortedMap<NodeName, ObservedProgress> progress = new TreeMap<>();
     view.cluster()
         .current()
-        .forEach(
-            (node, number) -> {
-              IncarnationRecord incarnation = view.table(IncarnationRecord.TABLE).get(number);
-              progress.put(
-                  node,
-                  new ObservedProgress(
-                      number.value(), incarnation == null ? "" : incarnation.processNonce(), -1));
-            });
+        .forEach((node, number) -> {
+          IncarnationRecord incarnation = view.table(IncarnationRecord.TABLE).get(number);
+          progress.put(
+              node,
+              new ObservedProgress(
+                  number.value(), incarnation == null ? "" : incarnation.processNonce(), -1));
+        });
     return progress;
   }
 }

@@ -56,12 +56,11 @@ public final class RollCall {
     long now = ticker.nanos();
     Map<NodeName, HostPort> members = others.get();
     latest.keySet().retainAll(members.keySet());
-    members.forEach(
-        (name, address) -> {
-          Call before = latest.get(name);
-          if (before == null || before.isOver(now)) {
-            latest.put(name, new Call(now, call.apply(name, address)));
-          }
-        });
+    members.forEach((name, address) -> {
+      Call before = latest.get(name);
+      if (before == null || before.isOver(now)) {
+        latest.put(name, new Call(now, call.apply(name, address)));
+      }
+    });
   }
 }

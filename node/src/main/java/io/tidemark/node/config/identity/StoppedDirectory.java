@@ -31,10 +31,8 @@ public final class StoppedDirectory implements Closeable {
     Identity identity =
         new IdentityFile(root)
             .read()
-            .orElseThrow(
-                () ->
-                    new IOException(
-                        root + " is not a node's data directory: it has no identity file"));
+            .orElseThrow(() ->
+                new IOException(root + " is not a node's data directory: it has no identity file"));
     if (identity.phase() != Identity.Phase.FORMED) {
       throw new IOException(
           "the node of %s has never run as a member; use another node's directory".formatted(root));

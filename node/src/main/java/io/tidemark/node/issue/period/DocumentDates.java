@@ -28,9 +28,8 @@ public final class DocumentDates {
     return details.documentDate().isEmpty()
         ? new DocumentDate(dayOfIssue(namespace, entry), OptionalInt.empty())
         : DocumentDate.parse(details.documentDate())
-            .orElseGet(
-                () ->
-                    new DocumentDate(LocalDate.parse(details.documentDay()), OptionalInt.empty()));
+            .orElseGet(() ->
+                new DocumentDate(LocalDate.parse(details.documentDay()), OptionalInt.empty()));
   }
 
   /**

@@ -230,16 +230,15 @@ public final class MonotonicGenerator implements IdGenerator {
     return context
         .counters()
         .submit(take)
-        .thenCompose(
-            response -> {
-              if (response.isEmpty()) {
-                askLeaderFromNanos = context.ticker().nanos() + DECLINED_NANOS;
-                return propose(span, group);
-              }
-              CounterValues values = response.get();
-              return CompletableFuture.completedFuture(
-                  assign(span, group, values.range(), values.replicatedMillis()));
-            });
+        .thenCompose(response -> {
+          if (response.isEmpty()) {
+            askLeaderFromNanos = context.ticker().nanos() + DECLINED_NANOS;
+            return propose(span, group);
+          }
+          CounterValues values = response.get();
+          return CompletableFuture.completedFuture(
+              assign(span, group, values.range(), values.replicatedMillis()));
+        });
   }
 
   private boolean asksLeader() {

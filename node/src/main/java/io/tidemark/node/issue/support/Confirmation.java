@@ -92,14 +92,13 @@ public final class Confirmation {
   public void keep(long deadlineNanos) {
     boolean due = ticker.nanos() - untilNanos >= -holdNanos / 5 * 4;
     if (due && renewing.compareAndSet(false, true)) {
-      renewals.execute(
-          () -> {
-            try {
-              renew(deadlineNanos);
-            } finally {
-              renewing.set(false);
-            }
-          });
+      renewals.execute(() -> {
+        try {
+          renew(deadlineNanos);
+        } finally {
+          renewing.set(false);
+        }
+      });
     }
   }
 

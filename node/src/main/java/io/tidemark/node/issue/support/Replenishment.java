@@ -112,16 +112,15 @@ public final class Replenishment {
       return;
     }
     var _ =
-        reserved.whenComplete(
-            (supply, thrown) -> {
-              if (thrown != null) {
-                context
-                    .faults()
-                    .halt(new Fault(Fault.Cause.UNEXPECTED, "a reservation failed", thrown));
-              } else {
-                conclude(supply, begun);
-              }
-            });
+        reserved.whenComplete((supply, thrown) -> {
+          if (thrown != null) {
+            context
+                .faults()
+                .halt(new Fault(Fault.Cause.UNEXPECTED, "a reservation failed", thrown));
+          } else {
+            conclude(supply, begun);
+          }
+        });
   }
 
   /**

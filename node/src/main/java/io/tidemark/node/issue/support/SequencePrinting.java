@@ -107,9 +107,8 @@ public record SequencePrinting(
     }
     String date =
         PeriodCalendar.of(rule)
-            .map(
-                calendar ->
-                    calendar.dateAt(cluster.replicatedTimeMillis(), periodOf(rule, label), rule))
+            .map(calendar ->
+                calendar.dateAt(cluster.replicatedTimeMillis(), periodOf(rule, label), rule))
             .orElse("");
     return masked(
         namespace, label, mark, new DocumentDetails(series, date, namespace.templateVersion()));

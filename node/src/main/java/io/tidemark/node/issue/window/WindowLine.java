@@ -250,11 +250,10 @@ public abstract class WindowLine {
     return context
         .proposer()
         .propose(command, extension.nonce(), RequestContext.ofNode())
-        .thenCompose(
-            proposal ->
-                proposal instanceof Proposal.Decided reply
-                    ? decided(reply, worker, extension, repeated, inDoubt, expiryNanos)
-                    : CompletableFuture.completedFuture(ReservationResult.without(proposal)));
+        .thenCompose(proposal ->
+            proposal instanceof Proposal.Decided reply
+                ? decided(reply, worker, extension, repeated, inDoubt, expiryNanos)
+                : CompletableFuture.completedFuture(ReservationResult.without(proposal)));
   }
 
   private boolean isLow(WindowHolding held, long nowMillis, long nowNanos) {

@@ -47,11 +47,10 @@ final class Acknowledgements {
     check(wait);
     return wait.done()
         .completeOnTimeout(false, waitMillis, TimeUnit.MILLISECONDS)
-        .thenApply(
-            _ -> {
-              waits.remove(wait);
-              return reached(index);
-            });
+        .thenApply(_ -> {
+          waits.remove(wait);
+          return reached(index);
+        });
   }
 
   private void check(Wait wait) {

@@ -170,25 +170,21 @@ public final class IssuerFeedService implements IssuerFeed {
         changes.access() && request.acceptsChanges() && !request.withAccess()
             ? feed.accessSince(request.sinceIndex())
             : null;
-    return state.read(
-        view -> {
-          IssuerRecord issuer = find(view, request.incarnation(), request.processNonce());
-          if (issuer == null || issuer.leaseLeftMillis(view) == 0) {
-            return IssuerPoll.Response.of(
-                IssuerPoll.Verdict.EXPIRED, "the lease of this issuer has expired; restart it");
-          }
-          if (!issuer.mayConfirm(view)) {
-            return IssuerPoll.Response.of(
-                IssuerPoll.Verdict.RENEW, "the lease must be renewed first");
-          }
-          if (changes.access() && !request.withAccess() && access == null) {
-            return IssuerPoll.Response.of(IssuerPoll.Verdict.ACCESS_CHANGED, "access has changed");
-          }
-          return new IssuerPoll.Response(
-              IssuerPoll.Verdict.CONFIRMED,
-              updates.of(view, position, changes, access, request),
-              "");
-        });
+    return state.read(view -> {
+      IssuerRecord issuer = find(view, request.incarnation(), request.processNonce());
+      if (issuer == null || issuer.leaseLeftMillis(view) == 0) {
+        return IssuerPoll.Response.of(
+            IssuerPoll.Verdict.EXPIRED, "the lease of this issuer has expired; restart it");
+      }
+      if (!issuer.mayConfirm(view)) {
+        return IssuerPoll.Response.of(IssuerPoll.Verdict.RENEW, "the lease must be renewed first");
+      }
+      if (changes.access() && !request.withAccess() && access == null) {
+        return IssuerPoll.Response.of(IssuerPoll.Verdict.ACCESS_CHANGED, "access has changed");
+      }
+      return new IssuerPoll.Response(
+          IssuerPoll.Verdict.CONFIRMED, updates.of(view, position, changes, access, request), "");
+    });
   }
 
   @Override
@@ -228,11 +224,10 @@ public final class IssuerFeedService implements IssuerFeed {
       return;
     }
     Set<String> known = new HashSet<>();
-    state.read(
-        view -> {
-          view.table(TokenIssuerRecord.TABLE).scanAll((name, _) -> known.add(name.value()));
-          return known;
-        });
+    state.read(view -> {
+      view.table(TokenIssuerRecord.TABLE).scanAll((name, _) -> known.add(name.value()));
+      return known;
+    });
     staleTokenIssuers.addAll(tokenIssuers);
     staleTokenIssuers.retainAll(known);
   }

@@ -115,11 +115,10 @@ final class LeaderCounter {
     if (open == null || open.number() != heldNumber || open.generation() != heldGeneration) {
       drop();
     }
-    queue.removeIf(
-        call ->
-            call.request() instanceof Take take
-                && !line.isOpenAt(take.generation())
-                && afterwards.add(call::decline));
+    queue.removeIf(call ->
+        call.request() instanceof Take take
+            && !line.isOpenAt(take.generation())
+            && afterwards.add(call::decline));
     serve(queue.size(), line.replicatedMillis(), afterwards);
     if (open != null && !queue.isEmpty()) {
       reserve(open, afterwards);
@@ -196,10 +195,9 @@ final class LeaderCounter {
             DocumentDetails.NONE);
     int covered = requests;
     reserving = true;
-    afterwards.add(
-        () -> {
-          var _ = proposer.apply(command).thenAccept(proposal -> conclude(proposal, covered));
-        });
+    afterwards.add(() -> {
+      var _ = proposer.apply(command).thenAccept(proposal -> conclude(proposal, covered));
+    });
   }
 
   /**

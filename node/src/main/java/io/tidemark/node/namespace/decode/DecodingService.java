@@ -97,17 +97,16 @@ public final class DecodingService {
   /** Returns empty if the applied state has no such namespace. */
   private Optional<Lookup> lookup(
       Caller caller, String id, Optional<NamespaceName> namespace, boolean stale) {
-    return state.readLocal(
-        view -> {
-          Provenance provenance = new Provenance(new Ownership(view, caller, stale));
-          if (namespace.isEmpty()) {
-            return Optional.of(
-                anywhere(provenance, TemplateDecoding.sequences(provenance, caller), id));
-          }
-          NamespaceKey key = new NamespaceKey(caller.tenant(), namespace.get());
-          return Optional.ofNullable(view.table(NamespaceRecord.TABLE).get(key))
-              .map(stored -> within(provenance, stored, id));
-        });
+    return state.readLocal(view -> {
+      Provenance provenance = new Provenance(new Ownership(view, caller, stale));
+      if (namespace.isEmpty()) {
+        return Optional.of(
+            anywhere(provenance, TemplateDecoding.sequences(provenance, caller), id));
+      }
+      NamespaceKey key = new NamespaceKey(caller.tenant(), namespace.get());
+      return Optional.ofNullable(view.table(NamespaceRecord.TABLE).get(key))
+          .map(stored -> within(provenance, stored, id));
+    });
   }
 
   /** Decodes by format only, in state that the caller has confirmed. */
@@ -197,12 +196,11 @@ public final class DecodingService {
   /** Every UUID has the bits of some ULID, so this returns only one that this cluster knows of. */
   private static Optional<Reading> ulidOfUuid(Provenance provenance, String text) {
     return KindSpelling.ulidOfUuid(text)
-        .flatMap(
-            id ->
-                recognized(provenance, null, id).stream()
-                    .filter(reading -> isKnownUlid(provenance, reading, id))
-                    .findFirst()
-                    .map(reading -> reading.of(text, id)));
+        .flatMap(id ->
+            recognized(provenance, null, id).stream()
+                .filter(reading -> isKnownUlid(provenance, reading, id))
+                .findFirst()
+                .map(reading -> reading.of(text, id)));
   }
 
   private static boolean isKnownUlid(Provenance provenance, Reading reading, String id) {
@@ -276,11 +274,10 @@ public final class DecodingService {
   /** Returns the IDs of a kind that a mistyped or reformatted text could stand for. */
   private static List<Reading> typed(Provenance provenance, Kind kind, String text) {
     return KindSpelling.of(kind, null, text).stream()
-        .flatMap(
-            id ->
-                recognized(provenance, null, id).stream()
-                    .filter(reading -> reading.kind() == kind)
-                    .map(reading -> reading.of(text, id)))
+        .flatMap(id ->
+            recognized(provenance, null, id).stream()
+                .filter(reading -> reading.kind() == kind)
+                .map(reading -> reading.of(text, id)))
         .toList();
   }
 

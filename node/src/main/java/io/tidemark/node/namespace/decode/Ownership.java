@@ -71,15 +71,13 @@ record Ownership(View view, Caller caller, boolean stale) {
       NamespaceRecord namespace, LineKey line, long value, String series) {
     return Optional.ofNullable(TransactionOfValues.of(view, line, value))
         .filter(row -> !row.hasDocuments())
-        .filter(
-            row ->
-                row.items().stream()
-                    .anyMatch(
-                        item ->
-                            item.line(line.tenant()).equals(line)
-                                && item.numbers().range().first() <= value
-                                && value < item.numbers().range().end()
-                                && item.numbers().details().series().equals(series)))
+        .filter(row ->
+            row.items().stream()
+                .anyMatch(item ->
+                    item.line(line.tenant()).equals(line)
+                        && item.numbers().range().first() <= value
+                        && value < item.numbers().range().end()
+                        && item.numbers().details().series().equals(series)))
         .map(row -> of(namespace.name(), row));
   }
 
@@ -129,12 +127,11 @@ record Ownership(View view, Caller caller, boolean stale) {
   private static List<String> renderings(Kind kind, String id) {
     return UuidRendering.parseAny(id)
         .filter(_ -> isUuid(kind))
-        .map(
-            uuid ->
-                Stream.of(UuidRendering.values())
-                    .map(form -> form.format(uuid.most(), uuid.least()))
-                    .distinct()
-                    .toList())
+        .map(uuid ->
+            Stream.of(UuidRendering.values())
+                .map(form -> form.format(uuid.most(), uuid.least()))
+                .distinct()
+                .toList())
         .orElse(List.of(id));
   }
 }

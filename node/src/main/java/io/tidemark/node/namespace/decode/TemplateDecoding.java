@@ -169,22 +169,17 @@ final class TemplateDecoding {
     Template template = templateAt(namespace, document.details().templateVersion());
     LocalDateTime date = document.details().dateTime();
     return template.spellings(id).stream()
-        .filter(
-            text ->
-                template
-                    .read(text)
-                    .filter(
-                        read ->
-                            read.number() == printed.number()
-                                && read.period().equals(printed.period())
-                                && read.series().equals(printed.series()))
-                    .filter(
-                        read ->
-                            date == null
-                                || read.date()
-                                    .map(day -> template.printsSameDate(day, date))
-                                    .orElse(true))
-                    .isPresent())
+        .filter(text ->
+            template
+                .read(text)
+                .filter(read ->
+                    read.number() == printed.number()
+                        && read.period().equals(printed.period())
+                        && read.series().equals(printed.series()))
+                .filter(read ->
+                    date == null
+                        || read.date().map(day -> template.printsSameDate(day, date)).orElse(true))
+                .isPresent())
         .findFirst();
   }
 }

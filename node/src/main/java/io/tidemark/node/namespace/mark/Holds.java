@@ -30,13 +30,12 @@ record Holds(ClusterState state, LineEnds ends, LeaderRanges leader) {
   Hold page(RequestContext context, NamespaceName name, int limit, Optional<String> pageToken) {
     return state
         .during(context)
-        .read(
-            view -> {
-              NamespaceRecord namespace = StoredNamespaces.require(view, context.tenant(), name);
-              return RestoreHistory.isHeld(view, namespace)
-                  ? ends.page(view, namespace, limit, pageToken)
-                  : new Hold(false, RefHold.of(view).holds(namespace), List.of(), Optional.empty());
-            });
+        .read(view -> {
+          NamespaceRecord namespace = StoredNamespaces.require(view, context.tenant(), name);
+          return RestoreHistory.isHeld(view, namespace)
+              ? ends.page(view, namespace, limit, pageToken)
+              : new Hold(false, RefHold.of(view).holds(namespace), List.of(), Optional.empty());
+        });
   }
 
   /** See {@link MarkService#resume}. */

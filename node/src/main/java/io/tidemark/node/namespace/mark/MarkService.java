@@ -189,23 +189,21 @@ public final class MarkService {
     boolean advises = !replayed && !raise.reason().equals(GapRecord.REDIS_SET_REASON);
     return state
         .ungated()
-        .readLocal(
-            view ->
-                new Raised(
-                    outcome.from(),
-                    outcome.to(),
-                    replayed,
-                    namespace == null || namespace.rule().sequence() == null
-                        ? null
-                        : printing.nextId(
-                            view, namespace, raising.series(), raising.label(), outcome.to()),
-                    Stream.concat(
-                            raising.warnings().stream(),
-                            advises && namespace != null
-                                ? prefetchWarning(
-                                    view, namespace, raising.series(), raising.label())
-                                : Stream.empty())
-                        .toList()));
+        .readLocal(view ->
+            new Raised(
+                outcome.from(),
+                outcome.to(),
+                replayed,
+                namespace == null || namespace.rule().sequence() == null
+                    ? null
+                    : printing.nextId(
+                        view, namespace, raising.series(), raising.label(), outcome.to()),
+                Stream.concat(
+                        raising.warnings().stream(),
+                        advises && namespace != null
+                            ? prefetchWarning(view, namespace, raising.series(), raising.label())
+                            : Stream.empty())
+                    .toList()));
   }
 
   /** Clients can hold IDs only of a line that has issued some, and never of a gapless one. */
@@ -372,14 +370,13 @@ public final class MarkService {
                 GapRecord.Cause.EXTERNAL,
                 reason);
     List<String> warnings =
-        state.readLocal(
-            view ->
-                Stream.of(
-                        SeriesWarnings.of(view, namespace, last.series()).stream(),
-                        UnusedPeriods.ofContinuing(view, namespace, last, wall.millis()).stream(),
-                        prefetchWarning(view, namespace, last.series(), last.span().label()))
-                    .flatMap(Function.identity())
-                    .toList());
+        state.readLocal(view ->
+            Stream.of(
+                    SeriesWarnings.of(view, namespace, last.series()).stream(),
+                    UnusedPeriods.ofContinuing(view, namespace, last, wall.millis()).stream(),
+                    prefetchWarning(view, namespace, last.series(), last.span().label()))
+                .flatMap(Function.identity())
+                .toList());
     try {
       PeriodLabel label = last.span().label();
       // Unlike a raise, it may name the value that is next anyway.

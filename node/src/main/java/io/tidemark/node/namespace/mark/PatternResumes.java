@@ -59,10 +59,9 @@ public final class PatternResumes {
             "resuming by pattern needs feature level %d, the cluster is at %d; resume each held namespace by its name"
                 .formatted(FeatureLevel.DEFAULT_HOLDS, level));
     Before before =
-        state.read(
-            view ->
-                new Before(
-                    RestoreHistory.of(view), ResumeRules.heldSequences(view, command.pattern())));
+        state.read(view ->
+            new Before(
+                RestoreHistory.of(view), ResumeRules.heldSequences(view, command.pattern())));
     Function<View, Sequences> report =
         view ->
             new Sequences(

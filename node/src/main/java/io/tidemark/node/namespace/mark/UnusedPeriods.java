@@ -37,11 +37,10 @@ public final class UnusedPeriods {
     SequenceRule rule = namespace.sequenceAt(namespace.templateVersion());
     return oldestOpen(namespace, rule, nowMillis)
         .filter(oldest -> oldest.label().compareTo(last.span().label()) < 0)
-        .filter(
-            oldest -> {
-              LineKey line = Lines.key(view, namespace, last.series(), oldest.label());
-              return line == null || view.table(LineRecord.TABLE).get(line) == null;
-            })
+        .filter(oldest -> {
+          LineKey line = Lines.key(view, namespace, last.series(), oldest.label());
+          return line == null || view.table(LineRecord.TABLE).get(line) == null;
+        })
         .map(oldest -> warning(namespace.key(), rule, oldest));
   }
 

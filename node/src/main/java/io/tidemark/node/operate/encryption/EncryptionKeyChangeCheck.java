@@ -47,27 +47,23 @@ final class EncryptionKeyChangeCheck {
   void requireMasterKey(String target) {
     TreeSet<String> needed = new TreeSet<>(status.masterKeysInUse());
     needed.add(target);
-    forEachWithKeys(
-        (name, report) ->
-            needed.stream()
-                .filter(id -> !report.masterKeys().contains(id))
-                .forEach(
-                    id ->
-                        obstacles.add(
-                            "%s lacks master key %s, so add it to that node's keys"
-                                .formatted(name, id))));
+    forEachWithKeys((name, report) ->
+        needed.stream()
+            .filter(id -> !report.masterKeys().contains(id))
+            .forEach(id ->
+                obstacles.add(
+                    "%s lacks master key %s, so add it to that node's keys".formatted(name, id))));
   }
 
   /** Requires one primary key. Otherwise, a retry on another node would rotate back. */
   void requirePrimary(String target) {
-    forEachWithKeys(
-        (name, report) -> {
-          if (report.masterKeys().indexOf(target) > 0) {
-            obstacles.add(
-                "%s lists master key %s before %s, so put the new key first on every node"
-                    .formatted(name, report.masterKeys().getFirst(), target));
-          }
-        });
+    forEachWithKeys((name, report) -> {
+      if (report.masterKeys().indexOf(target) > 0) {
+        obstacles.add(
+            "%s lists master key %s before %s, so put the new key first on every node"
+                .formatted(name, report.masterKeys().getFirst(), target));
+      }
+    });
   }
 
   /**
@@ -76,17 +72,15 @@ final class EncryptionKeyChangeCheck {
    * @param reserveBytes returns the disk reserve for the size of a disk
    */
   void requireRoom(LongUnaryOperator reserveBytes) {
-    forEachWithKeys(
-        (name, report) -> {
-          long needed = report.rewriteBytes() + reserveBytes.applyAsLong(report.diskTotalBytes());
-          if (report.diskTotalBytes() > 0 && report.diskUsableBytes() < needed) {
-            obstacles.add(
-                ("%s has %d MiB of free disk space but needs %d MiB for a copy of its store and"
-                        + " the disk reserve, so free some")
-                    .formatted(
-                        name, report.diskUsableBytes() >> 20, Math.ceilDiv(needed, 1 << 20)));
-          }
-        });
+    forEachWithKeys((name, report) -> {
+      long needed = report.rewriteBytes() + reserveBytes.applyAsLong(report.diskTotalBytes());
+      if (report.diskTotalBytes() > 0 && report.diskUsableBytes() < needed) {
+        obstacles.add(
+            ("%s has %d MiB of free disk space but needs %d MiB for a copy of its store and"
+                    + " the disk reserve, so free some")
+                .formatted(name, report.diskUsableBytes() >> 20, Math.ceilDiv(needed, 1 << 20)));
+      }
+    });
   }
 
   /** Refuses the change if there are obstacles, and names them all. */

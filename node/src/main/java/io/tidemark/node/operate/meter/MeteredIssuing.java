@@ -23,14 +23,13 @@ public record MeteredIssuing(IdIssuing issuing, IssuingMeters meters) implements
   public CompletableFuture<Result<IssuedIds>> issue(IssueRequest request, BlockingRunner blocking) {
     return issuing
         .issue(request, blocking)
-        .whenComplete(
-            (result, thrown) -> {
-              if (thrown == null) {
-                countError(result);
-              } else {
-                meters.error(Problem.Code.INTERNAL_ERROR);
-              }
-            });
+        .whenComplete((result, thrown) -> {
+          if (thrown == null) {
+            countError(result);
+          } else {
+            meters.error(Problem.Code.INTERNAL_ERROR);
+          }
+        });
   }
 
   private void countError(@Nullable Result<?> result) {

@@ -57,13 +57,10 @@ public final class SequenceMeters {
   private Stream<LineStatus> statuses(double measuredBelowShare) {
     return opened.keysInUse().stream()
         .limit(SEQUENCES_MAX)
-        .flatMap(
-            key ->
-                state.read(
-                    view ->
-                        Optional.ofNullable(view.table(NamespaceRecord.TABLE).get(key))
-                            .flatMap(
-                                stored -> outlook.listed(view, stored, measuredBelowShare).line())
-                            .stream()));
+        .flatMap(key ->
+            state.read(view ->
+                Optional.ofNullable(view.table(NamespaceRecord.TABLE).get(key))
+                    .flatMap(stored -> outlook.listed(view, stored, measuredBelowShare).line())
+                    .stream()));
   }
 }

@@ -41,12 +41,11 @@ public final class TenantCountingIssuing implements IdIssuing {
   public CompletableFuture<Result<IssuedIds>> issue(IssueRequest request, BlockingRunner blocking) {
     return issuing
         .issue(request, blocking)
-        .whenComplete(
-            (result, _) -> {
-              if (result instanceof Result.Success<IssuedIds>(IssuedIds ids) && !ids.replayed()) {
-                count(request);
-              }
-            });
+        .whenComplete((result, _) -> {
+          if (result instanceof Result.Success<IssuedIds>(IssuedIds ids) && !ids.replayed()) {
+            count(request);
+          }
+        });
   }
 
   private void count(IssueRequest request) {

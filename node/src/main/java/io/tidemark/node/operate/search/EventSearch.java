@@ -89,10 +89,8 @@ final class EventSearch {
         new EventSelection(view, caller, new EventFilter("", "", "", id, null, null))
             .backwards(head.next(), FOUND_MAX, SCANNED_MAX);
     scan.events()
-        .forEach(
-            event ->
-                found.put(
-                    Long.valueOf(event.id().substring(event.id().lastIndexOf('-') + 1)), event));
+        .forEach(event ->
+            found.put(Long.valueOf(event.id().substring(event.id().lastIndexOf('-') + 1)), event));
     skipped |= scan.more();
     return !scan.events().isEmpty();
   }
@@ -128,15 +126,13 @@ final class EventSearch {
     long minuteEnd = minuteOf(issued) + MINUTE_MILLIS;
     addSummary(
         issued,
-        ofLine.and(
-            event ->
-                isAny(event, "ids.issued", "documents.imported")
-                    && (document.by().isEmpty()
-                        || PersonRecord.resolve(view, value(event, "principal"))
-                            .equals(document.by()))
-                    && (number.isPresent()
-                        ? covers(event, number.getAsLong())
-                        : minuteOf(event.timeMillis()) == minuteEnd)));
+        ofLine.and(event ->
+            isAny(event, "ids.issued", "documents.imported")
+                && (document.by().isEmpty()
+                    || PersonRecord.resolve(view, value(event, "principal")).equals(document.by()))
+                && (number.isPresent()
+                    ? covers(event, number.getAsLong())
+                    : minuteOf(event.timeMillis()) == minuteEnd)));
     if (document.state() == DocumentService.State.CANCELLED || document.ref().isEmpty()) {
       String named =
           number.isPresent()
@@ -144,10 +140,8 @@ final class EventSearch {
               : field("id", document.id());
       addAll(
           LongStream.of(issued),
-          ofLine.and(
-              event ->
-                  event.line().contains(named)
-                      && isAny(event, "document.cancelled", "ref.erased")));
+          ofLine.and(event ->
+              event.line().contains(named) && isAny(event, "document.cancelled", "ref.erased")));
     }
   }
 
@@ -162,14 +156,13 @@ final class EventSearch {
       addSummary(
           origin.reserved().toEpochMilli(),
           ofLine(namespace, id.series(), id.period())
-              .and(
-                  event ->
-                      isAny(event, "ids.reserved", "ids.issued")
-                          && covers(event, number.value())
-                          // The summaries of two principals can interleave, and then say nothing
-                          // about one value.
-                          && (isAny(event, "ids.reserved")
-                              || isContiguous(event, origin.range().step()))));
+              .and(event ->
+                  isAny(event, "ids.reserved", "ids.issued")
+                      && covers(event, number.value())
+                      // The summaries of two principals can interleave, and then say nothing
+                      // about one value.
+                      && (isAny(event, "ids.reserved")
+                          || isContiguous(event, origin.range().step()))));
     }
   }
 

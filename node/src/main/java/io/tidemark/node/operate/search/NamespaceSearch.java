@@ -208,13 +208,12 @@ final class NamespaceSearch {
         || !(scope.mayRead(namespace) || caller.may(Permission.ISSUE, namespace.name()))) {
       return;
     }
-    refs.forEach(
-        (ref, hash) -> {
-          RefKey key = new RefKey(namespace.tenant(), namespace.number(), hash);
-          if (refLookups.take() && view.table(RefRecord.TABLE).get(key) != null) {
-            addRef(namespace, ref, Rank.EXACT);
-          }
-        });
+    refs.forEach((ref, hash) -> {
+      RefKey key = new RefKey(namespace.tenant(), namespace.number(), hash);
+      if (refLookups.take() && view.table(RefRecord.TABLE).get(key) != null) {
+        addRef(namespace, ref, Rank.EXACT);
+      }
+    });
   }
 
   private void bySimilarRef(NamespaceRecord namespace) {
@@ -233,12 +232,11 @@ final class NamespaceSearch {
     if (!samples.isEmpty()) {
       Spellings spellings = new Spellings(unwrapped);
       samples.forEach(spellings::learn);
-      spellings.forEach(
-          (ref, rank) -> {
-            if (similarRefs.take()) {
-              addRef(namespace, ref, rank);
-            }
-          });
+      spellings.forEach((ref, rank) -> {
+        if (similarRefs.take()) {
+          addRef(namespace, ref, rank);
+        }
+      });
     }
   }
 

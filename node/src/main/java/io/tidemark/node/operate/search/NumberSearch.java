@@ -110,10 +110,9 @@ final class NumberSearch {
       long number, SequenceRule rule, List<NumberLine> lines) {
     List<String> word = List.of(Long.toString(number));
     return lines.stream()
-        .filter(
-            line ->
-                !Stream.of(rule.start(), rule.bounded().max())
-                    .allMatch(value -> contains(line, line.print(value), value, word)))
+        .filter(line ->
+            !Stream.of(rule.start(), rule.bounded().max())
+                .allMatch(value -> contains(line, line.print(value), value, word)))
         .toList();
   }
 
@@ -123,10 +122,9 @@ final class NumberSearch {
     List<String> names = Words.of(namespace.name() + " " + fixedText).all();
     return new Words(
         words.all().stream()
-            .filter(
-                word ->
-                    CopiedText.isDigits(word)
-                        || names.stream().noneMatch(name -> resembles(word, name)))
+            .filter(word ->
+                CopiedText.isDigits(word)
+                    || names.stream().noneMatch(name -> resembles(word, name)))
             .toList());
   }
 

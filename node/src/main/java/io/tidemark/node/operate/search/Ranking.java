@@ -17,10 +17,9 @@ final class Ranking {
   /** A credit note often has the ref or the number of an invoice, which is more likely meant. */
   private static final Comparator<Candidate> BEST_FIRST =
       Comparator.comparing((Candidate each) -> each.ranked().rank())
-          .thenComparing(
-              each ->
-                  each.ranked().match() instanceof Match.OfDocument found
-                      && found.document().corrects() != null)
+          .thenComparing(each ->
+              each.ranked().match() instanceof Match.OfDocument found
+                  && found.document().corrects() != null)
           .thenComparing(Candidate::weight, Comparator.reverseOrder());
 
   private final Map<Object, Candidate> candidates = new LinkedHashMap<>();

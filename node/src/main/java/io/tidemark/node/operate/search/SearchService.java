@@ -56,14 +56,13 @@ public final class SearchService {
     state.during(context).catchUp();
     return state
         .during(context)
-        .gated(
-            () ->
-                scans.run(
-                    context,
-                    () ->
-                        state
-                            .ungated()
-                            .readLocal(view -> find(view, context.caller(), text, namespace))));
+        .gated(() ->
+            scans.run(
+                context,
+                () ->
+                    state
+                        .ungated()
+                        .readLocal(view -> find(view, context.caller(), text, namespace))));
   }
 
   private Found find(View view, Caller caller, String text, Optional<NamespaceName> namespace) {

@@ -73,23 +73,21 @@ final class TransactionSearch {
             });
     if (!ranking.has(Rank.KNOWN_ID)) {
       similar.forEach(row -> add(Rank.SIMILAR_NAME, row));
-      spellings.forEach(
-          (id, rank) ->
-              stored(id)
-                  .filter(row -> isVisible(row, Permission.READ))
-                  .ifPresent(row -> add(rank, row)));
+      spellings.forEach((id, rank) ->
+          stored(id)
+              .filter(row -> isVisible(row, Permission.READ))
+              .ifPresent(row -> add(rank, row)));
     }
   }
 
   private Optional<TransactionRecord> stored(String id) {
     return Optional.of(id)
         .filter(TransactionKey::isId)
-        .map(
-            _ ->
-                scope
-                    .view()
-                    .table(TransactionRecord.TABLE)
-                    .get(new TransactionKey(caller.tenant(), id)));
+        .map(_ ->
+            scope
+                .view()
+                .table(TransactionRecord.TABLE)
+                .get(new TransactionKey(caller.tenant(), id)));
   }
 
   private void add(Rank rank, TransactionRecord row) {

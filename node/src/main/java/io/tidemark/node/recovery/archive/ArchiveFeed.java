@@ -78,15 +78,14 @@ public final class ArchiveFeed {
   void refresh() {
     gate.setGated(
         Objects.requireNonNull(state)
-            .read(
-                view -> {
-                  EncryptionRecord encryption = EncryptionRecord.of(view);
-                  ArchiveRecord current = ArchiveRecord.of(view);
-                  masterKeyId = encryption == null ? null : encryption.key().masterKeyId();
-                  secret = view.cluster().secret();
-                  record = current;
-                  return current != null && current.isGated();
-                }));
+            .read(view -> {
+              EncryptionRecord encryption = EncryptionRecord.of(view);
+              ArchiveRecord current = ArchiveRecord.of(view);
+              masterKeyId = encryption == null ? null : encryption.key().masterKeyId();
+              secret = view.cluster().secret();
+              record = current;
+              return current != null && current.isGated();
+            }));
     if (enabled() == null) {
       backlog.discardThrough(Long.MAX_VALUE);
     }

@@ -123,10 +123,8 @@ public final class Archiver implements ArchiveControl, AutoCloseable {
 
   /** Also loads the store's client before an election. */
   private CompletableFuture<StoreProbe.Result> checkRoutinely() {
-    return start(
-        () ->
-            StoreProbe.checkRoutinely(
-                store.get(), names, record().orElseThrow(), feed::elapsedMillis));
+    return start(() ->
+        StoreProbe.checkRoutinely(store.get(), names, record().orElseThrow(), feed::elapsedMillis));
   }
 
   @Override
@@ -176,12 +174,11 @@ public final class Archiver implements ArchiveControl, AutoCloseable {
     }
     return start(
             () -> StoreProbe.check(store.get(), names, record().orElseThrow(), feed::elapsedMillis))
-        .whenComplete(
-            (result, _) -> {
-              if (result == null || result.error() != null) {
-                standby.hurry();
-              }
-            });
+        .whenComplete((result, _) -> {
+          if (result == null || result.error() != null) {
+            standby.hurry();
+          }
+        });
   }
 
   /**

@@ -140,10 +140,9 @@ final class RecordedLocations {
     Map<NodeName, CompletableFuture<HistoryStatus>> reports = new TreeMap<>();
     host.voters().forEach(voter -> reports.put(voter, host.historyOf(voter)));
     Map<NodeName, String> locations = new TreeMap<>(Map.of(self, own));
-    reports.forEach(
-        (voter, report) ->
-            Optional.ofNullable(report.join().location())
-                .ifPresent(location -> locations.put(voter, location)));
+    reports.forEach((voter, report) ->
+        Optional.ofNullable(report.join().location())
+            .ifPresent(location -> locations.put(voter, location)));
     return locations;
   }
 
@@ -174,12 +173,10 @@ final class RecordedLocations {
 
   /** Returns the record, if the cluster archives and can record locations. */
   private Optional<ArchiveRecord> record() {
-    return host.read(
-        view ->
-            Optional.ofNullable(ArchiveRecord.of(view))
-                .filter(
-                    record ->
-                        record.isEnabled()
-                            && view.cluster().featureLevel() >= FeatureLevel.ARCHIVE_LOCATIONS));
+    return host.read(view ->
+        Optional.ofNullable(ArchiveRecord.of(view))
+            .filter(record ->
+                record.isEnabled()
+                    && view.cluster().featureLevel() >= FeatureLevel.ARCHIVE_LOCATIONS));
   }
 }

@@ -34,13 +34,12 @@ public final class RestoreCoverage {
     AtomicBoolean fresh = new AtomicBoolean(view.cluster().epoch() > 1);
     long floorMillis = view.cluster().floor().timeMillis();
     view.table(IncarnationRecord.TABLE)
-        .scanAll(
-            (_, incarnation) -> {
-              if (incarnation.window().endMillis() > floorMillis) {
-                fresh.set(false);
-              }
-              return fresh.get();
-            });
+        .scanAll((_, incarnation) -> {
+          if (incarnation.window().endMillis() > floorMillis) {
+            fresh.set(false);
+          }
+          return fresh.get();
+        });
     return fresh.get();
   }
 
@@ -53,18 +52,16 @@ public final class RestoreCoverage {
     List<String> found = new ArrayList<>();
     archived
         .table(LineRecord.TABLE)
-        .scanAll(
-            (key, line) -> {
-              Owner owner = Objects.requireNonNull(owners.get(key.namespaceNumber()));
-              long next = restored.read(view -> nextValue(view, owner, key.label(), line.period()));
-              if (line.reservedTotal() > 0 && next < line.highWaterMark()) {
-                found.add(
-                    "a line of %s/%s would continue at %d, but its high-water mark in the archive is %d"
-                        .formatted(
-                            key.tenant(), owner.namespace().name(), next, line.highWaterMark()));
-              }
-              return found.isEmpty();
-            });
+        .scanAll((key, line) -> {
+          Owner owner = Objects.requireNonNull(owners.get(key.namespaceNumber()));
+          long next = restored.read(view -> nextValue(view, owner, key.label(), line.period()));
+          if (line.reservedTotal() > 0 && next < line.highWaterMark()) {
+            found.add(
+                "a line of %s/%s would continue at %d, but its high-water mark in the archive is %d"
+                    .formatted(key.tenant(), owner.namespace().name(), next, line.highWaterMark()));
+          }
+          return found.isEmpty();
+        });
     return found.stream().findFirst();
   }
 
@@ -112,20 +109,18 @@ public final class RestoreCoverage {
   private static Map<Long, Owner> owners(View view) {
     Map<Long, Owner> owners = new HashMap<>();
     view.table(NamespaceRecord.TABLE)
-        .scanAll(
-            (_, namespace) -> {
-              owners.put(namespace.number(), new Owner(namespace, ""));
-              return true;
-            });
+        .scanAll((_, namespace) -> {
+          owners.put(namespace.number(), new Owner(namespace, ""));
+          return true;
+        });
     view.table(SeriesRecord.TABLE)
-        .scanAll(
-            (key, series) -> {
-              Owner parent = owners.get(key.namespaceNumber());
-              if (parent != null) {
-                owners.putIfAbsent(series.number(), new Owner(parent.namespace(), series.name()));
-              }
-              return true;
-            });
+        .scanAll((key, series) -> {
+          Owner parent = owners.get(key.namespaceNumber());
+          if (parent != null) {
+            owners.putIfAbsent(series.number(), new Owner(parent.namespace(), series.name()));
+          }
+          return true;
+        });
     return owners;
   }
 }

@@ -103,12 +103,11 @@ public final class RollbackGuard {
         || entry.envelopes().stream().map(Envelope::command).allMatch(ArchiveRules::isExempt)) {
       return reply;
     }
-    return reply.whenComplete(
-        (submission, _) -> {
-          if (submission instanceof Submission.Committed) {
-            served = true;
-          }
-        });
+    return reply.whenComplete((submission, _) -> {
+      if (submission instanceof Submission.Committed) {
+        served = true;
+      }
+    });
   }
 
   /** Returns what an operator must know about this leader, or null. */

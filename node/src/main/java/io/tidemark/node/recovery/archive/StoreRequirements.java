@@ -69,11 +69,10 @@ final class StoreRequirements {
 
   /** Deletes an object that has just been written. */
   static void delete(ObjectStore store, String key) throws IOException {
-    retryOnce(
-        () -> {
-          store.delete(key);
-          return true;
-        });
+    retryOnce(() -> {
+      store.delete(key);
+      return true;
+    });
   }
 
   private static boolean put(ObjectStore store, String key, int sizeBytes) throws IOException {

@@ -68,12 +68,11 @@ public record RestoreForecast(
    */
   public static RestoreForecast of(RestorePlan plan, List<Consumer<Tables>> rows) {
     try (MemoryStore store = new MemoryStore()) {
-      return store.write(
-          tables -> {
-            tables.putCluster(plan.backup().cluster());
-            rows.forEach(row -> row.accept(tables));
-            return compute(plan, tables);
-          });
+      return store.write(tables -> {
+        tables.putCluster(plan.backup().cluster());
+        rows.forEach(row -> row.accept(tables));
+        return compute(plan, tables);
+      });
     }
   }
 

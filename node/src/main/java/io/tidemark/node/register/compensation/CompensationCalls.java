@@ -128,13 +128,12 @@ public final class CompensationCalls {
     }
     state
         .read(this::due)
-        .forEach(
-            (key, known) -> {
-              threads.execute(() -> callAndRemove(key, known.schedule().attempts() + 1));
-              // Add it only once a thread exists to remove it, which happens after this method
-              // returns.
-              underway.put(key, hostOf(known));
-            });
+        .forEach((key, known) -> {
+          threads.execute(() -> callAndRemove(key, known.schedule().attempts() + 1));
+          // Add it only once a thread exists to remove it, which happens after this method
+          // returns.
+          underway.put(key, hostOf(known));
+        });
   }
 
   /** Stops starting calls. Calls in progress continue. */
@@ -167,11 +166,10 @@ public final class CompensationCalls {
     Map<CompensationKey, CompensationRecord> due = new LinkedHashMap<>();
     Map<String, Integer> ofHost = new HashMap<>();
     Map<TenantId, Integer> ofTenant = new HashMap<>();
-    underway.forEach(
-        (key, host) -> {
-          ofHost.merge(host, 1, Integer::sum);
-          ofTenant.merge(key.tenant(), 1, Integer::sum);
-        });
+    underway.forEach((key, host) -> {
+      ofHost.merge(host, 1, Integer::sum);
+      ofTenant.merge(key.tenant(), 1, Integer::sum);
+    });
     int[] seen = new int[1];
     BiPredicate<CompensationTurn, OneRow> visitor =
         (turn, row) -> {
@@ -277,11 +275,10 @@ public final class CompensationCalls {
         CallAddress.parse(known.call().url())
             .orElseThrow(() -> new IOException("the address can't be read"));
     List<WebhookSecret> secrets =
-        state.read(
-            view ->
-                DestinationRecord.allowing(view, key.tenant(), known.call().url())
-                    .map(allowed -> allowed.secretsAt(view.cluster().replicatedTimeMillis()))
-                    .orElse(List.of()));
+        state.read(view ->
+            DestinationRecord.allowing(view, key.tenant(), known.call().url())
+                .map(allowed -> allowed.secretsAt(view.cluster().replicatedTimeMillis()))
+                .orElse(List.of()));
     if (secrets.isEmpty()) {
       throw new IOException("no destination allows this call any more");
     }

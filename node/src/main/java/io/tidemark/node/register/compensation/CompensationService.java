@@ -97,21 +97,20 @@ public final class CompensationService {
   private CompensationStatus find(RequestContext context, String id, Permission... anyOf) {
     CompensationKey key =
         CompensationKey.parse(context.tenant(), id).orElseThrow(() -> unknown(id));
-    return state.read(
-        view -> {
-          CompensationRecord known = view.table(CompensationRecord.TABLE).get(key);
-          if (known == null) {
-            throw unknown(id);
-          }
-          TransactionScope scope = scope(view, context.tenant(), known);
-          if (!context.caller().mayReach(scope, anyOf)) {
-            throw ProblemException.refused(
-                Problem.Code.NOT_ALLOWED,
-                "the transaction of compensation %s needs the permission %s for %s"
-                    .formatted(id, anyOf[0].word(), scope.describe()));
-          }
-          return status(view, key, known, true);
-        });
+    return state.read(view -> {
+      CompensationRecord known = view.table(CompensationRecord.TABLE).get(key);
+      if (known == null) {
+        throw unknown(id);
+      }
+      TransactionScope scope = scope(view, context.tenant(), known);
+      if (!context.caller().mayReach(scope, anyOf)) {
+        throw ProblemException.refused(
+            Problem.Code.NOT_ALLOWED,
+            "the transaction of compensation %s needs the permission %s for %s"
+                .formatted(id, anyOf[0].word(), scope.describe()));
+      }
+      return status(view, key, known, true);
+    });
   }
 
   private static ProblemException unknown(String id) {
@@ -124,12 +123,11 @@ public final class CompensationService {
    * It is used for authorization, and never changes.
    */
   public TransactionScope scope(RequestContext context, String id) {
-    return state.read(
-        view ->
-            CompensationKey.parse(context.tenant(), id)
-                .map(key -> view.table(CompensationRecord.TABLE).get(key))
-                .map(known -> scope(view, context.tenant(), known))
-                .orElse(TransactionScope.NONE));
+    return state.read(view ->
+        CompensationKey.parse(context.tenant(), id)
+            .map(key -> view.table(CompensationRecord.TABLE).get(key))
+            .map(known -> scope(view, context.tenant(), known))
+            .orElse(TransactionScope.NONE));
   }
 
   static TransactionScope scope(View view, TenantId tenant, CompensationRecord known) {

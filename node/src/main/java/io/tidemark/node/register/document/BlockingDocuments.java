@@ -46,11 +46,10 @@ public record BlockingDocuments(ClusterState state, SequencePrinting printing) {
     try {
       return state
           .read(view -> find(view, caller, name, date, series))
-          .map(
-              id ->
-                  Problem.refused(
-                      problem.code(),
-                      "document %s has a later date: %s".formatted(id, problem.detail())));
+          .map(id ->
+              Problem.refused(
+                  problem.code(),
+                  "document %s has a later date: %s".formatted(id, problem.detail())));
     } catch (ProblemException e) {
       return Optional.empty(); // The refusal is certain, and must not turn into another error.
     }

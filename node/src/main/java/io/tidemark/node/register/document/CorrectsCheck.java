@@ -29,16 +29,15 @@ public record CorrectsCheck(ClusterState state, SequencePrinting printing) {
   DocumentId resolveCurrent(TenantId tenant, DocumentId typed, Predicate<View> isRetry) {
     NamespaceName name = typed.namespace();
     String id =
-        state.read(
-            view -> {
-              NamespaceRecord stored =
-                  view.table(NamespaceRecord.TABLE).get(new NamespaceKey(tenant, name));
-              if (stored != null && isRetry.test(view)) {
-                return new IdLookup(view, stored, printing).printed(typed.id());
-              }
-              NamespaceRecord live = StoredNamespaces.require(view, tenant, name);
-              return new IdLookup(view, live, printing).require(typed.id()).id();
-            });
+        state.read(view -> {
+          NamespaceRecord stored =
+              view.table(NamespaceRecord.TABLE).get(new NamespaceKey(tenant, name));
+          if (stored != null && isRetry.test(view)) {
+            return new IdLookup(view, stored, printing).printed(typed.id());
+          }
+          NamespaceRecord live = StoredNamespaces.require(view, tenant, name);
+          return new IdLookup(view, live, printing).require(typed.id()).id();
+        });
     return new DocumentId(name, id);
   }
 }

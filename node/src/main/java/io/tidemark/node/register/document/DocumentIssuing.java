@@ -48,31 +48,29 @@ public record DocumentIssuing(IdIssuing issuing, ClusterState state, SequencePri
     if (!(request.source() instanceof IssueRequest.Source.OfNamespace(NamespaceName name))) {
       return issuing
           .issue(request, blocking)
-          .thenApply(
-              result ->
-                  result instanceof Result.Success<IssuedIds>(IssuedIds ids)
-                      ? Result.of(withRefWarning(request, ids))
-                      : result);
+          .thenApply(result ->
+              result instanceof Result.Success<IssuedIds>(IssuedIds ids)
+                  ? Result.of(withRefWarning(request, ids))
+                  : result);
     }
     DocumentId corrects = request.corrects();
     CompletableFuture<Result<IssuedIds>> issued =
         corrects == null
             ? issuing.issue(request, blocking)
             : blocking.run(() -> issueCorrection(request, corrects));
-    return issued.thenCompose(
-        result -> {
-          if (result instanceof Result.Failure<IssuedIds>(Problem problem)
-              && problem.code() == Problem.Code.DATE_OUT_OF_ORDER) {
-            return withAdvice(result, () -> withBlockingDocument(request, name, problem));
-          }
-          if (!(result instanceof Result.Success<IssuedIds>(IssuedIds plain))) {
-            return issued;
-          }
-          IssuedIds ids = withRefWarning(request, withDateWarning(request, name, plain));
-          return beginsSeries(request, name, ids)
-              ? withAdvice(Result.of(ids), () -> withSeriesWarning(request, name, ids))
-              : CompletableFuture.completedFuture(Result.of(ids));
-        });
+    return issued.thenCompose(result -> {
+      if (result instanceof Result.Failure<IssuedIds>(Problem problem)
+          && problem.code() == Problem.Code.DATE_OUT_OF_ORDER) {
+        return withAdvice(result, () -> withBlockingDocument(request, name, problem));
+      }
+      if (!(result instanceof Result.Success<IssuedIds>(IssuedIds plain))) {
+        return issued;
+      }
+      IssuedIds ids = withRefWarning(request, withDateWarning(request, name, plain));
+      return beginsSeries(request, name, ids)
+          ? withAdvice(Result.of(ids), () -> withSeriesWarning(request, name, ids))
+          : CompletableFuture.completedFuture(Result.of(ids));
+    });
   }
 
   private static IssuedIds withRefWarning(IssueRequest request, IssuedIds ids) {
@@ -131,9 +129,8 @@ public record DocumentIssuing(IdIssuing issuing, ClusterState state, SequencePri
           && problem.effect() == Problem.Effect.REFUSED
           && state
               .ungated()
-              .readLocal(
-                  view ->
-                      StoredNamespaces.find(view, request.tenant(), typed.namespace()) == null)) {
+              .readLocal(view ->
+                  StoredNamespaces.find(view, request.tenant(), typed.namespace()) == null)) {
         // Issuing has caught up with the deletion, but would blame the request's own namespace.
         var _ = check.resolveCurrent(request.tenant(), typed, isRetry);
       }
@@ -171,13 +168,12 @@ public record DocumentIssuing(IdIssuing issuing, ClusterState state, SequencePri
     return !request.series().isEmpty()
         && state
             .ungated()
-            .readLocal(
-                view -> {
-                  NamespaceRecord namespace = StoredNamespaces.find(view, request.tenant(), name);
-                  return namespace != null
-                      && TwinSeries.arePossible(namespace)
-                      && beginsLine(namespace, ids);
-                });
+            .readLocal(view -> {
+              NamespaceRecord namespace = StoredNamespaces.find(view, request.tenant(), name);
+              return namespace != null
+                  && TwinSeries.arePossible(namespace)
+                  && beginsLine(namespace, ids);
+            });
   }
 
   private Result<IssuedIds> withSeriesWarning(
@@ -185,11 +181,9 @@ public record DocumentIssuing(IdIssuing issuing, ClusterState state, SequencePri
     Optional<String> warning =
         state
             .ungated()
-            .readLocal(
-                view ->
-                    Optional.ofNullable(StoredNamespaces.find(view, request.tenant(), name))
-                        .flatMap(
-                            namespace -> TwinSeries.warning(view, namespace, request.series())));
+            .readLocal(view ->
+                Optional.ofNullable(StoredNamespaces.find(view, request.tenant(), name))
+                    .flatMap(namespace -> TwinSeries.warning(view, namespace, request.series())));
     return Result.of(warning.map(ids::withWarning).orElse(ids));
   }
 

@@ -89,10 +89,9 @@ public final class DocumentService {
     NamespaceRecord namespace =
         state
             .ungated()
-            .readLocal(
-                view ->
-                    IdLookup.usable(view, context.tenant(), name)
-                        .filter(stored -> Register.byRef(view, stored, ref) != null))
+            .readLocal(view ->
+                IdLookup.usable(view, context.tenant(), name)
+                    .filter(stored -> Register.byRef(view, stored, ref) != null))
             .orElseGet(() -> read(context, name, (view, stored) -> cancellable(view, stored, ref)));
     var command = new IdempotentCommand.CancelRef(name, RefKey.hashOf(ref), reason);
     var cancelled = commands.untilDecided(context, command, IdempotentOutcome.RefBound.class);
@@ -126,13 +125,11 @@ public final class DocumentService {
       RequestContext context, NamespaceName name, String typed, String reason) {
     IdLookup.Found found =
         IdLookup.findLocal(state, printing, context.tenant(), name, typed)
-            .orElseGet(
-                () ->
-                    read(
-                        context,
-                        name,
-                        (view, namespace) ->
-                            new IdLookup(view, namespace, printing).require(typed)));
+            .orElseGet(() ->
+                read(
+                    context,
+                    name,
+                    (view, namespace) -> new IdLookup(view, namespace, printing).require(typed)));
     var entry = found.entry();
     RegisterCommand command =
         entry.ids().isEmpty()
@@ -205,15 +202,14 @@ public final class DocumentService {
       RequestContext context, NamespaceName name, BiFunction<View, NamespaceRecord, T> query) {
     return state
         .during(context)
-        .read(
-            view -> {
-              NamespaceRecord namespace = StoredNamespaces.require(view, context.tenant(), name);
-              SequenceRule rule = namespace.rule().sequence();
-              if (rule != null && PeriodCalendar.of(rule).isEmpty()) {
-                throw new ProblemException(PeriodCalendar.unknownZone(name, rule));
-              }
-              return query.apply(view, namespace);
-            });
+        .read(view -> {
+          NamespaceRecord namespace = StoredNamespaces.require(view, context.tenant(), name);
+          SequenceRule rule = namespace.rule().sequence();
+          if (rule != null && PeriodCalendar.of(rule).isEmpty()) {
+            throw new ProblemException(PeriodCalendar.unknownZone(name, rule));
+          }
+          return query.apply(view, namespace);
+        });
   }
 
   private Document find(View view, NamespaceRecord namespace, Caller caller, String ref) {

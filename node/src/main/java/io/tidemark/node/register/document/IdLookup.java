@@ -37,10 +37,9 @@ record IdLookup(View view, NamespaceRecord namespace, SequencePrinting printing)
       String id) {
     return state
         .ungated()
-        .readLocal(
-            view ->
-                usable(view, tenant, name)
-                    .flatMap(stored -> new IdLookup(view, stored, printing).find(id)));
+        .readLocal(view ->
+            usable(view, tenant, name)
+                .flatMap(stored -> new IdLookup(view, stored, printing).find(id)));
   }
 
   /** Returns a namespace, unless it is deleted or this node doesn't know its time zone. */
@@ -70,12 +69,11 @@ record IdLookup(View view, NamespaceRecord namespace, SequencePrinting printing)
   Found require(String text) {
     String id = printed(text);
     return find(id)
-        .orElseThrow(
-            () ->
-                ProblemException.refused(
-                    Problem.Code.DOCUMENT_NOT_FOUND,
-                    "namespace %s has no document with the ID '%s'; check the ID and the namespace, or import the document if another system issued it"
-                        .formatted(namespace.name(), id)));
+        .orElseThrow(() ->
+            ProblemException.refused(
+                Problem.Code.DOCUMENT_NOT_FOUND,
+                "namespace %s has no document with the ID '%s'; check the ID and the namespace, or import the document if another system issued it"
+                    .formatted(namespace.name(), id)));
   }
 
   /** Returns the document that prints exactly this ID. */

@@ -26,9 +26,8 @@ public final class TwinSeries {
 
   static Optional<String> warning(View view, NamespaceRecord namespace, String series) {
     return KnownSeries.inOtherCase(view, namespace, series)
-        .map(
-            other ->
-                "series %1$s differs only in case from series %2$s, but has its own counter, so it may repeat that one's numbers; if they are the same, use %2$s or continue %1$s after the last ID, and set allowed_series"
-                    .formatted(series, other));
+        .map(other ->
+            "series %1$s differs only in case from series %2$s, but has its own counter, so it may repeat that one's numbers; if they are the same, use %2$s or continue %1$s after the last ID, and set allowed_series"
+                .formatted(series, other));
   }
 }

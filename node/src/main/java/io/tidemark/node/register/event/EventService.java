@@ -103,10 +103,9 @@ public final class EventService {
       EventSelection.Scan scan =
           state
               .ungated()
-              .readLocal(
-                  view ->
-                      new EventSelection(view, context.caller(), filter)
-                          .forwards(from, limit, scannedMax));
+              .readLocal(view ->
+                  new EventSelection(view, context.caller(), filter)
+                      .forwards(from, limit, scannedMax));
       tenant.requireNotDeleted();
       next = scan.last() + 1;
       budget -= scan.scanned();
@@ -149,10 +148,9 @@ public final class EventService {
     EventSelection.Scan scan =
         state
             .ungated()
-            .readLocal(
-                view ->
-                    new EventSelection(view, context.caller(), filter)
-                        .backwards(number, limit, SCANNED_MAX));
+            .readLocal(view ->
+                new EventSelection(view, context.caller(), filter)
+                    .backwards(number, limit, SCANNED_MAX));
     return page(Optional.empty(), scan);
   }
 
@@ -161,12 +159,10 @@ public final class EventService {
     long number = numberOf(id);
     return state
         .ungated()
-        .readLocal(
-            view -> {
-              EventHead head = EventHead.of(view);
-              return number < head.first()
-                  || (number < head.next() && idOf(view, number).equals(id));
-            });
+        .readLocal(view -> {
+          EventHead head = EventHead.of(view);
+          return number < head.first() || (number < head.next() && idOf(view, number).equals(id));
+        });
   }
 
   /** Its read is gated, which also covers the earlier reads that found the events. */
@@ -224,18 +220,15 @@ public final class EventService {
    */
   public String person(Caller caller, String name) {
     return state
-        .read(
-            view ->
-                PersonRecord.isName(name)
-                    ? Optional.ofNullable(view.table(PersonRecord.TABLE).get(name))
-                    : Optional.<PersonRecord>empty())
+        .read(view ->
+            PersonRecord.isName(name)
+                ? Optional.ofNullable(view.table(PersonRecord.TABLE).get(name))
+                : Optional.<PersonRecord>empty())
         .filter(person -> caller.maySee(person.tenant(), Permission.AUDIT))
         .map(PersonRecord::principal)
-        .orElseThrow(
-            () ->
-                ProblemException.refused(
-                    Problem.Code.PERSON_NOT_FOUND,
-                    "no principal is known as '%s'".formatted(name)));
+        .orElseThrow(() ->
+            ProblemException.refused(
+                Problem.Code.PERSON_NOT_FOUND, "no principal is known as '%s'".formatted(name)));
   }
 
   /** Permanently erases the principal behind a pseudonym. */
@@ -272,13 +265,12 @@ public final class EventService {
     String cluster = id.substring(0, id.lastIndexOf('-') + 1);
     long[] common = {head.first() - 1};
     view.table(EventRecord.TABLE)
-        .scanAll(
-            (number, event) -> {
-              if (idOf(event).startsWith(cluster)) {
-                common[0] = number;
-              }
-              return number < numberOf(id);
-            });
+        .scanAll((number, event) -> {
+          if (idOf(event).startsWith(cluster)) {
+            common[0] = number;
+          }
+          return number < numberOf(id);
+        });
     EventRecord last = view.table(EventRecord.TABLE).get(common[0]);
     return new Position(
         common[0] + 1,

@@ -230,11 +230,10 @@ public final class GapService {
     AtomicBoolean found = new AtomicBoolean();
     report
         .read()
-        .forEachDocumentSeries(
-            each -> {
-              found.set(each.equals(series));
-              return !found.get();
-            });
+        .forEachDocumentSeries(each -> {
+          found.set(each.equals(series));
+          return !found.get();
+        });
     return found.get();
   }
 

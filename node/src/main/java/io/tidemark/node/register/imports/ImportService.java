@@ -68,11 +68,10 @@ public final class ImportService {
     List<Line> lines =
         state
             .ungated()
-            .readLocal(
-                view ->
-                    batch.moves().stream()
-                        .map(move -> move.report(view, batch.namespace(), printing))
-                        .toList());
+            .readLocal(view ->
+                batch.moves().stream()
+                    .map(move -> move.report(view, batch.namespace(), printing))
+                    .toList());
     return new Imported(
         counts.imported(),
         counts.updated(),
@@ -185,9 +184,8 @@ public final class ImportService {
     return rows.stream()
         .map(Row::transaction)
         .filter(TransactionKey::isId)
-        .map(
-            id ->
-                view.table(TransactionRecord.TABLE).get(new TransactionKey(namespace.tenant(), id)))
+        .map(id ->
+            view.table(TransactionRecord.TABLE).get(new TransactionKey(namespace.tenant(), id)))
         .filter(Objects::nonNull)
         .filter(known -> isReplaceable(known.stateAt(AgeRecord.servedMillis(view))))
         .filter(known -> !context.caller().mayReach(known.scope(), Permission.ISSUE))

@@ -87,10 +87,9 @@ final class RowDates {
     return parsed
         .computeIfAbsent(text, DocumentDate::parse)
         .or(() -> ofTime(text, needsHour))
-        .orElseThrow(
-            () ->
-                new InvalidRowException(
-                    "date", "must be a date from 1971 on, such as 2026-11-30 or 2026-11-30T15"));
+        .orElseThrow(() ->
+            new InvalidRowException(
+                "date", "must be a date from 1971 on, such as 2026-11-30 or 2026-11-30T15"));
   }
 
   /** Without a zone in the rule, a time counts as written. */

@@ -77,31 +77,25 @@ public final class LineService {
     if (rule.hasSeriesLines()) {
       return state
           .during(context)
-          .readLocal(
-              view ->
-                  withCounters(
-                      view,
-                      StoredNamespaces.require(view, context.tenant(), name),
-                      limit,
-                      pageToken));
+          .readLocal(view ->
+              withCounters(
+                  view, StoredNamespaces.require(view, context.tenant(), name), limit, pageToken));
     }
     if (pageToken.isPresent() && !Template.isSeries(pageToken.get())) {
       throw ProblemException.invalidPageToken(pageToken.get());
     }
     FirstNames names = new FirstNames(Comparator.naturalOrder(), pageToken, limit);
     SlicedRead read = new SlicedRead(state, scans, context, namespace);
-    read.forEachSeries(
-        series ->
-            _ -> {
-              names.offer(series);
-              return 0;
-            });
-    AtomicInteger searched = new AtomicInteger();
-    read.forEachDocumentSeries(
-        series -> {
+    read.forEachSeries(series ->
+        _ -> {
           names.offer(series);
-          return searched.incrementAndGet() < SEARCHED_DOCUMENTS_MAX;
+          return 0;
         });
+    AtomicInteger searched = new AtomicInteger();
+    read.forEachDocumentSeries(series -> {
+      names.offer(series);
+      return searched.incrementAndGet() < SEARCHED_DOCUMENTS_MAX;
+    });
     return names.page().map(series -> new UsedSeries(series, Optional.empty()));
   }
 

@@ -127,14 +127,13 @@ public final class SlicedRead {
   private void run() {
     Supplier<Boolean> next = () -> state.ungated().readLocal(this::slice);
     var _ =
-        state.gated(
-            () -> {
-              boolean done = next.get();
-              while (!done) {
-                done = scans.run(context, next);
-              }
-              return done;
-            });
+        state.gated(() -> {
+          boolean done = next.get();
+          while (!done) {
+            done = scans.run(context, next);
+          }
+          return done;
+        });
   }
 
   private boolean slice(View view) {

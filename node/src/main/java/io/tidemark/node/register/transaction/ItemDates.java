@@ -28,13 +28,11 @@ record ItemDates(ClusterState state, BlockingDocuments blocking) {
   /** Returns the problem of the first date that is too far ahead for a new transaction. */
   Optional<Problem> tooFarAhead(RequestContext context, List<Item> items) {
     return items.stream()
-        .flatMap(
-            item ->
-                sequenceIfDated(context, item)
-                    .map(
-                        namespace ->
-                            place(namespace, item).tooFarAhead(namespace, state.replicatedMillis()))
-                    .stream())
+        .flatMap(item ->
+            sequenceIfDated(context, item)
+                .map(namespace ->
+                    place(namespace, item).tooFarAhead(namespace, state.replicatedMillis()))
+                .stream())
         .findFirst();
   }
 
@@ -104,14 +102,13 @@ record ItemDates(ClusterState state, BlockingDocuments blocking) {
   static List<Item> unassigned(TransactionRecord known) {
     return known.items().stream()
         .filter(item -> !item.isAssigned())
-        .map(
-            item ->
-                new Item(
-                    item.namespace(),
-                    item.count(),
-                    item.early(),
-                    DocumentDate.parse(item.numbers().details().date()).orElse(null),
-                    item.numbers().details().series()))
+        .map(item ->
+            new Item(
+                item.namespace(),
+                item.count(),
+                item.early(),
+                DocumentDate.parse(item.numbers().details().date()).orElse(null),
+                item.numbers().details().series()))
         .toList();
   }
 
@@ -125,11 +122,10 @@ record ItemDates(ClusterState state, BlockingDocuments blocking) {
   /** Adds the document that blocks one of the items to the refusal of its date. */
   Problem withBlockingDocument(RequestContext context, List<Item> items, Problem problem) {
     return items.stream()
-        .flatMap(
-            item ->
-                blocking
-                    .named(problem, context.caller(), item.namespace(), item.date(), item.series())
-                    .stream())
+        .flatMap(item ->
+            blocking
+                .named(problem, context.caller(), item.namespace(), item.date(), item.series())
+                .stream())
         .findFirst()
         .orElse(problem);
   }

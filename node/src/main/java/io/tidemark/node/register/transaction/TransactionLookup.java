@@ -68,21 +68,20 @@ final class TransactionLookup {
 
   /** Returns whether a node that hasn't applied the opening knows an item's period and date. */
   private boolean canPlace(TenantId tenant, TransactionItem item) {
-    return state.readLocal(
-        view -> {
-          NamespaceRecord namespace = StoredNamespaces.find(view, tenant, item.namespace());
-          if (namespace == null || namespace.number() != item.namespaceNumber()) {
-            return false;
-          }
-          // The periods of a sequence can change until it has issued a number.
-          SequenceRule rule = namespace.rule().sequence();
-          return rule == null
-              || (namespace.isFrozen()
-                  && (!rule.needsDate()
-                      || item.isAssigned()
-                      || !item.numbers().details().date().isEmpty()
-                      || canDate(rule)));
-        });
+    return state.readLocal(view -> {
+      NamespaceRecord namespace = StoredNamespaces.find(view, tenant, item.namespace());
+      if (namespace == null || namespace.number() != item.namespaceNumber()) {
+        return false;
+      }
+      // The periods of a sequence can change until it has issued a number.
+      SequenceRule rule = namespace.rule().sequence();
+      return rule == null
+          || (namespace.isFrozen()
+              && (!rule.needsDate()
+                  || item.isAssigned()
+                  || !item.numbers().details().date().isEmpty()
+                  || canDate(rule)));
+    });
   }
 
   /** Returns whether a date that this node chooses is either right or rejected. */

@@ -32,14 +32,13 @@ public final class TransactionPrinting {
   static boolean isKnownTo(View view, TenantId tenant, TransactionRecord row) {
     return row.items().stream()
         .filter(TransactionItem::isNumbered)
-        .allMatch(
-            item -> {
-              NamespaceRecord namespace =
-                  view.table(NamespaceRecord.TABLE).get(new NamespaceKey(tenant, item.namespace()));
-              return namespace != null
-                  && namespace.isFrozen()
-                  && item.numbers().details().templateVersion() <= namespace.templateVersion();
-            });
+        .allMatch(item -> {
+          NamespaceRecord namespace =
+              view.table(NamespaceRecord.TABLE).get(new NamespaceKey(tenant, item.namespace()));
+          return namespace != null
+              && namespace.isFrozen()
+              && item.numbers().details().templateVersion() <= namespace.templateVersion();
+        });
   }
 
   public TransactionStatus status(

@@ -430,11 +430,10 @@ public final class TransactionService {
     Optional<TransactionStatus> status =
         state
             .ungated()
-            .readLocal(
-                view ->
-                    TransactionPrinting.isKnownTo(view, context.tenant(), now)
-                        ? Optional.of(printing.status(view, context.caller(), now, replayed))
-                        : Optional.empty());
+            .readLocal(view ->
+                TransactionPrinting.isKnownTo(view, context.tenant(), now)
+                    ? Optional.of(printing.status(view, context.caller(), now, replayed))
+                    : Optional.empty());
     if (status.isPresent()) {
       return status.get();
     }

@@ -184,14 +184,13 @@ public final class RunningRequest {
 
   /** Keeps an election or a slow archive from holding up the requests that don't need them. */
   private static void releaseIfStalled(Turn taken, Thread thread) {
-    AFTER_SHORT_WAIT.execute(
-        () -> {
-          if (thread.getState() != Thread.State.RUNNABLE) {
-            taken.release();
-          } else if (taken.isHeld()) {
-            releaseIfStalled(taken, thread);
-          }
-        });
+    AFTER_SHORT_WAIT.execute(() -> {
+      if (thread.getState() != Thread.State.RUNNABLE) {
+        taken.release();
+      } else if (taken.isHeld()) {
+        releaseIfStalled(taken, thread);
+      }
+    });
   }
 
   private boolean isOlderThan(Duration age) {

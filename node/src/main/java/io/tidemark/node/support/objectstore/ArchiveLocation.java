@@ -139,11 +139,8 @@ public interface ArchiveLocation {
               System.getenv("AWS_ENDPOINT_URL"))
           .filter(server -> server != null && !server.isBlank())
           .findFirst()
-          .map(
-              server ->
-                  this
-                      + " at "
-                      + server.replaceFirst("//.*@", "//").replaceFirst("/*([?#].*)?$", ""))
+          .map(server ->
+              this + " at " + server.replaceFirst("//.*@", "//").replaceFirst("/*([?#].*)?$", ""))
           .orElseGet(this::toString);
     }
 

@@ -61,27 +61,25 @@ public final class DirectoryStore implements ObjectStore {
 
   @Override
   public void initialize() throws IOException {
-    io.run(
-        () -> {
-          createDirectory(root);
-          createDirectory(root.resolve(STAGING));
-        });
+    io.run(() -> {
+      createDirectory(root);
+      createDirectory(root.resolve(STAGING));
+    });
   }
 
   @Override
   public boolean putIfAbsent(String key, byte[] bytes) throws IOException {
-    return io.call(
-        () -> {
-          Path staged = newStagingPath();
-          try {
-            try (OutputStream out = PrivateFiles.newOutputStream(staged)) {
-              out.write(bytes);
-            }
-            return publish(staged, key);
-          } finally {
-            Files.deleteIfExists(staged);
-          }
-        });
+    return io.call(() -> {
+      Path staged = newStagingPath();
+      try {
+        try (OutputStream out = PrivateFiles.newOutputStream(staged)) {
+          out.write(bytes);
+        }
+        return publish(staged, key);
+      } finally {
+        Files.deleteIfExists(staged);
+      }
+    });
   }
 
   @Override
@@ -190,13 +188,12 @@ public final class DirectoryStore implements ObjectStore {
     SortedSet<String> first = new TreeSet<>();
     try (Stream<String> keys = keys(folder)) {
       keys.filter(key -> key.compareTo(after) > 0 && key.compareTo(last) <= 0)
-          .forEach(
-              key -> {
-                first.add(key);
-                if (first.size() > limit) {
-                  first.removeLast();
-                }
-              });
+          .forEach(key -> {
+            first.add(key);
+            if (first.size() > limit) {
+              first.removeLast();
+            }
+          });
     }
     return first;
   }

@@ -54,11 +54,10 @@ final class TimedIo implements AutoCloseable {
   }
 
   void run(Action action) throws IOException {
-    call(
-        () -> {
-          action.run();
-          return true;
-        });
+    call(() -> {
+      action.run();
+      return true;
+    });
   }
 
   <T> T call(Callable<T> operation) throws IOException {

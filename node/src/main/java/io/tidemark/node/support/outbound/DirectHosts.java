@@ -29,9 +29,8 @@ final class DirectHosts {
   /** In this list a name also covers its subdomains, and may have a port. Networks are allowed. */
   static boolean inNoProxy(String list, String host, int port) {
     return entries(list)
-        .map(
-            entry ->
-                entry.replaceFirst("^\\.", "").replaceFirst("^([^:]+|\\[.+]):" + port + "$", "$1"))
+        .map(entry ->
+            entry.replaceFirst("^\\.", "").replaceFirst("^([^:]+|\\[.+]):" + port + "$", "$1"))
         .anyMatch(
             entry -> matches(entry, host) || matches("*." + entry, host) || contains(entry, host));
   }

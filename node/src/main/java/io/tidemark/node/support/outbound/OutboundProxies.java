@@ -119,11 +119,10 @@ public final class OutboundProxies {
     String port = properties.getProperty(scheme + ".proxyPort", "" + defaultPort(scheme)).strip();
     String bracketed = host.contains(":") && !host.startsWith("[") ? "[" + host + "]" : host;
     return parse(bracketed + ":" + port, scheme + ".proxyHost")
-        .map(
-            proxy ->
-                proxy.withLogin(
-                    properties.getProperty(scheme + ".proxyUser"),
-                    properties.getProperty(scheme + ".proxyPassword", "")));
+        .map(proxy ->
+            proxy.withLogin(
+                properties.getProperty(scheme + ".proxyUser"),
+                properties.getProperty(scheme + ".proxyPassword", "")));
   }
 
   private Optional<ProxyServer> fromEnvironment(String scheme) {

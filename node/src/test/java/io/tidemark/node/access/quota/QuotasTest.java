@@ -108,9 +108,8 @@ final class QuotasTest {
             }
           }
           open.forEach(taken -> issued.merge(taken.day(), (long) taken.count(), Long::sum));
-          issued.forEach(
-              (day, count) ->
-                  assertTrue(count <= perDay, () -> "day %d: %d".formatted(day, count)));
+          issued.forEach((day, count) ->
+              assertTrue(count <= perDay, () -> "day %d: %d".formatted(day, count)));
         });
   }
 
@@ -124,17 +123,16 @@ final class QuotasTest {
     List<Thread> waiting = new ArrayList<>();
     for (int i = 0; i < 200; i++) {
       waiting.add(
-          Thread.startVirtualThread(
-              () -> {
-                try {
-                  ready.await();
-                } catch (InterruptedException e) {
-                  throw new IllegalStateException(e);
-                }
-                if (isGranted(node.take(1))) {
-                  granted.incrementAndGet();
-                }
-              }));
+          Thread.startVirtualThread(() -> {
+            try {
+              ready.await();
+            } catch (InterruptedException e) {
+              throw new IllegalStateException(e);
+            }
+            if (isGranted(node.take(1))) {
+              granted.incrementAndGet();
+            }
+          }));
     }
     ready.countDown();
     for (Thread thread : waiting) {

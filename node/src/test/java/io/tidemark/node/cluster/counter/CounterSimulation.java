@@ -77,13 +77,12 @@ final class CounterSimulation {
   CounterSimulation(long seed, Mutant mutant) {
     this.random = new Random(seed);
     this.mutant = mutant;
-    log.onApplied(
-        (entry, _) -> {
-          committed.add(entry);
-          if (committing != null) {
-            committing.apply(committed.size());
-          }
-        });
+    log.onApplied((entry, _) -> {
+      committed.add(entry);
+      if (committing != null) {
+        committing.apply(committed.size());
+      }
+    });
     bystander = new TestingNode("n1", log, ticker, new TestingClock());
     namespace = bystander.put("orders", SequenceRule.DEFAULT.withMode(SequenceMode.MONOTONIC));
     for (int i = List.of(1, 3, 3, 3, 5).get(random.nextInt(5)); i > 0; i--) {
@@ -282,11 +281,10 @@ final class CounterSimulation {
       if (applied >= index || (mutant == Mutant.RANGE_USED_AFTER_ITS_MARK_MOVED && applied > 0)) {
         reached.complete(true);
       } else {
-        messages.add(
-            () -> {
-              apply(index);
-              reached.complete(true);
-            });
+        messages.add(() -> {
+          apply(index);
+          reached.complete(true);
+        });
       }
       return reached;
     }
@@ -301,12 +299,11 @@ final class CounterSimulation {
             default -> ownTerm;
           };
       CompletableFuture<Void> answered = new CompletableFuture<>();
-      messages.add(
-          () ->
-              addressee
-                  .route
-                  .serve(group, Map.of(name, vote))
-                  .thenRun(() -> messages.add(() -> answered.complete(null))));
+      messages.add(() ->
+          addressee
+              .route
+              .serve(group, Map.of(name, vote))
+              .thenRun(() -> messages.add(() -> answered.complete(null))));
       return answered;
     }
 
@@ -345,11 +342,10 @@ final class CounterSimulation {
           if (!other.equals(Voter.this)) {
             CompletableFuture<Long> response = new CompletableFuture<>();
             terms.put(other.name, response);
-            messages.add(
-                () -> {
-                  long itsTerm = random.nextInt(50) == 0 ? -1 : other.term;
-                  messages.add(() -> response.complete(itsTerm));
-                });
+            messages.add(() -> {
+              long itsTerm = random.nextInt(50) == 0 ? -1 : other.term;
+              messages.add(() -> response.complete(itsTerm));
+            });
           }
         }
         var earlier = previous;

@@ -164,11 +164,10 @@ class CounterStreamTest {
     assertEquals(Optional.empty(), call.response().get());
     serve();
     await()
-        .until(
-            () -> {
-              ticker.advanceMillis(100);
-              return askForTerm(N1) == TERM;
-            });
+        .until(() -> {
+          ticker.advanceMillis(100);
+          return askForTerm(N1) == TERM;
+        });
   }
 
   private long askForTerm(NodeName node) {

@@ -146,12 +146,11 @@ class MovingHostTest {
         @Override
         public void refresh() {
           args.getSynchronizationContext()
-              .execute(
-                  () ->
-                      listener
-                          .join()
-                          .onResult2(
-                              ResolutionResult.newBuilder().setAddressesOrError(lookUp()).build()));
+              .execute(() ->
+                  listener
+                      .join()
+                      .onResult2(
+                          ResolutionResult.newBuilder().setAddressesOrError(lookUp()).build()));
         }
 
         @Override

@@ -19,11 +19,10 @@ final class PeerThreadsTest {
     try {
       for (int i = 0; i < 4; i++) {
         CompletableFuture<Thread> running = new CompletableFuture<>();
-        threads.execute(
-            () -> {
-              running.complete(Thread.currentThread());
-              disk.join();
-            });
+        threads.execute(() -> {
+          running.complete(Thread.currentThread());
+          disk.join();
+        });
         virtual.add(running.get(30, TimeUnit.SECONDS).isVirtual());
       }
     } finally {

@@ -207,11 +207,10 @@ final class ArchivingClusterTest {
       store.delete(ArchiveKeys.segment(1));
       restart(cluster, node);
 
-      await(
-          () -> {
-            ArchiveStatus.Base base = status(node).base();
-            return base != null && base.index() > before;
-          });
+      await(() -> {
+        ArchiveStatus.Base base = status(node).base();
+        return base != null && base.index() > before;
+      });
       long index = commit(node, GATED);
       assertTrue(replay(node).cluster().applied().index() >= index);
       assertEquals(ArchiveKeys.segment(1) + " is missing", status(node).damage());
@@ -241,13 +240,12 @@ final class ArchivingClusterTest {
 
       Semaphore turn = new Semaphore(1);
       clientOf(node)
-          .before(
-              (operation, key) -> {
-                turn.acquireUninterruptibly();
-                if (operation == Operation.PUT) {
-                  store.delete(key);
-                }
-              });
+          .before((operation, key) -> {
+            turn.acquireUninterruptibly();
+            if (operation == Operation.PUT) {
+              store.delete(key);
+            }
+          });
       clientOf(node).after((_, _) -> turn.release());
       assertUnfit(node, "several concurrent puts");
 
@@ -297,13 +295,11 @@ final class ArchivingClusterTest {
       await(() -> archiver.history().strayVoters().equals(List.of("n3")));
       await(() -> archiver.canWrite(alias.name).join());
       assertFalse(archiver.canWrite(stray.name).join());
-      await(
-          () ->
-              alias.member().peers().statuses(1_000).join().stream()
-                  .anyMatch(
-                      member ->
-                          member.name().equals(stray.name)
-                              && member.raft().health().archiveFault().contains("may be a copy")));
+      await(() ->
+          alias.member().peers().statuses(1_000).join().stream()
+              .anyMatch(member ->
+                  member.name().equals(stray.name)
+                      && member.raft().health().archiveFault().contains("may be a copy")));
     }
   }
 

@@ -138,11 +138,10 @@ class CheckpointCatchUpTest {
 
     await()
         .atMost(Duration.ofSeconds(100))
-        .until(
-            () -> {
-              commit(leader, leader.entry(new IncarnationCommand.ReportClock()));
-              return verdict(leader, add) != MemberChange.Verdict.RUNNING;
-            });
+        .until(() -> {
+          commit(leader, leader.entry(new IncarnationCommand.ReportClock()));
+          return verdict(leader, add) != MemberChange.Verdict.RUNNING;
+        });
     assertEquals(
         Set.of(leader.name), leader.member().read(view -> view.cluster().members().voters()));
   }
@@ -187,13 +186,12 @@ class CheckpointCatchUpTest {
 
   private void assertCaughtUp(LocalNode leader, LocalNode follower) throws Exception {
     waiting()
-        .until(
-            () ->
-                follower.isRunning()
-                    && follower
-                        .member()
-                        .read(StateHash::of)
-                        .equals(leader.member().read(StateHash::of)));
+        .until(() ->
+            follower.isRunning()
+                && follower
+                    .member()
+                    .read(StateHash::of)
+                    .equals(leader.member().read(StateHash::of)));
     assertEquals(
         documents, follower.member().<Long>read(view -> view.table(RefRecord.TABLE).rows()));
     waiting().until(() -> retained.get() == 0);
@@ -244,11 +242,10 @@ class CheckpointCatchUpTest {
     long generation =
         leader
             .member()
-            .read(
-                view ->
-                    view.table(NamespaceRecord.TABLE)
-                        .get(new NamespaceKey(TenantId.DEFAULT, INVOICES))
-                        .generation());
+            .read(view ->
+                view.table(NamespaceRecord.TABLE)
+                    .get(new NamespaceKey(TenantId.DEFAULT, INVOICES))
+                    .generation());
     LineCommand.ReserveRange one =
         new LineCommand.ReserveRange(
             INVOICES,

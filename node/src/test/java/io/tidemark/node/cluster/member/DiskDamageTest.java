@@ -188,12 +188,11 @@ class DiskDamageTest {
       if (other.member().raftState().role().equals("leader")) {
         Awaitility.await()
             .atMost(LocalCluster.WAIT_MAX)
-            .until(
-                () ->
-                    PeerProgressStore.open(other.config.dataDir().resolve("sightings"))
-                            .of(victim.name)
-                            .heldIndex()
-                        >= held);
+            .until(() ->
+                PeerProgressStore.open(other.config.dataDir().resolve("sightings"))
+                        .of(victim.name)
+                        .heldIndex()
+                    >= held);
       }
     }
     Awaitility.await()
@@ -203,24 +202,19 @@ class DiskDamageTest {
     Awaitility.await()
         .atMost(LocalCluster.WAIT_MAX)
         .ignoreExceptions()
-        .untilAsserted(
-            () -> {
-              delete(image);
-              copy(victim.config.dataDir(), image);
-            });
+        .untilAsserted(() -> {
+          delete(image);
+          copy(victim.config.dataDir(), image);
+        });
     victim.close();
   }
 
   private static void awaitEqual(LocalCluster cluster) {
     Awaitility.await()
         .atMost(LocalCluster.WAIT_MAX)
-        .until(
-            () ->
-                cluster.nodes.stream()
-                        .map(node -> node.member().read(StateHash::of))
-                        .distinct()
-                        .count()
-                    == 1);
+        .until(() ->
+            cluster.nodes.stream().map(node -> node.member().read(StateHash::of)).distinct().count()
+                == 1);
   }
 
   private static Path newest(Path home, Pattern path) throws IOException {

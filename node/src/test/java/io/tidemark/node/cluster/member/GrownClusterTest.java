@@ -144,10 +144,9 @@ class GrownClusterTest {
   }
 
   private static void change(LocalNode member, MemberChange change) {
-    await(
-        () ->
-            member.member().roster().change(change, LocalNode.SUBMIT_MILLIS).join().verdict()
-                == MemberChange.Verdict.DONE);
+    await(() ->
+        member.member().roster().change(change, LocalNode.SUBMIT_MILLIS).join().verdict()
+            == MemberChange.Verdict.DONE);
   }
 
   private static void set(LocalNode node, String component, Object value) {

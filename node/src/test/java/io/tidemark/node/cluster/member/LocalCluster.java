@@ -62,10 +62,9 @@ public final class LocalCluster implements AutoCloseable {
   void change(MemberChange change) {
     Awaitility.await()
         .atMost(WAIT_MAX)
-        .until(
-            () ->
-                node(1).member().roster().change(change, LocalNode.SUBMIT_MILLIS).join().verdict()
-                    == MemberChange.Verdict.DONE);
+        .until(() ->
+            node(1).member().roster().change(change, LocalNode.SUBMIT_MILLIS).join().verdict()
+                == MemberChange.Verdict.DONE);
   }
 
   private String describeRaft() {

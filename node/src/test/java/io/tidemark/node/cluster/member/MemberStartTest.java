@@ -135,10 +135,8 @@ class MemberStartTest {
     var _ = first.start();
     var _ = second.start();
     Awaitility.await()
-        .until(
-            () ->
-                first.waitingFor.contains("n2")
-                    && first.waitingFor.contains("was given no root key"));
+        .until(() ->
+            first.waitingFor.contains("n2") && first.waitingFor.contains("was given no root key"));
     second.interruptStart();
     second.config = NodeConfigs.with(second.config, "rootKeyFile", file);
     second.start().get(60, TimeUnit.SECONDS);
@@ -214,13 +212,11 @@ class MemberStartTest {
     CompletableFuture<RaftMember> second = cluster.node(2).start();
     Awaitility.await()
         .atMost(LocalCluster.WAIT_MAX)
-        .until(
-            () ->
-                Stream.of(cluster.node(1), cluster.node(2))
-                    .allMatch(
-                        node ->
-                            node.waitingFor.contains("n3 (")
-                                && node.waitingFor.contains("does not respond")));
+        .until(() ->
+            Stream.of(cluster.node(1), cluster.node(2))
+                .allMatch(node ->
+                    node.waitingFor.contains("n3 (")
+                        && node.waitingFor.contains("does not respond")));
     CompletableFuture<RaftMember> third = cluster.node(3).start();
     for (CompletableFuture<RaftMember> wiped : List.of(first, second)) {
       StartRefusedException refusal = refusal(wiped);

@@ -152,9 +152,8 @@ class MembershipTest {
                 name, MemberStatus.Role.VOTER, slow.config.raft().toString(), null, -1));
     Awaitility.await()
         .atMost(LocalCluster.WAIT_MAX)
-        .until(
-            () ->
-                pending(cluster.leader()).equals(expected) && pending(follower()).equals(expected));
+        .until(() ->
+            pending(cluster.leader()).equals(expected) && pending(follower()).equals(expected));
     disk.countDown();
     Awaitility.await()
         .atMost(LocalCluster.WAIT_MAX)

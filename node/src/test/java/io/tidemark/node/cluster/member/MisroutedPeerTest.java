@@ -168,10 +168,8 @@ class MisroutedPeerTest {
   private static void change(
       LocalNode via, MemberChange.Action action, NodeName node, HostPort address) {
     MemberChange change = new MemberChange(action, node, address, null, MemberChange.ANY_INDEX);
-    await(
-        () ->
-            via.member().roster().change(change, 30_000).join().verdict()
-                == MemberChange.Verdict.DONE);
+    await(() ->
+        via.member().roster().change(change, 30_000).join().verdict() == MemberChange.Verdict.DONE);
   }
 
   private void assertNoQuorum(LocalCluster cluster, LocalNode leader) {
@@ -197,11 +195,10 @@ class MisroutedPeerTest {
   }
 
   private static void makeLeader(LocalCluster cluster, LocalNode node) {
-    await(
-        () -> {
-          node.member().peers().handOver(Optional.of(node.name), 5_000).join();
-          return cluster.leaderNow().equals(Optional.of(node));
-        });
+    await(() -> {
+      node.member().peers().handOver(Optional.of(node.name), 5_000).join();
+      return cluster.leaderNow().equals(Optional.of(node));
+    });
   }
 
   private PortForward redirect(LocalNode stopped, LocalNode target) {

@@ -276,32 +276,27 @@ class MoveTest {
   /** Changes the membership of n3, and retries as the command line does. */
   private void change(Action action, @Nullable HostPort address) {
     MemberChange change = new MemberChange(action, N3, address, null, MemberChange.ANY_INDEX);
-    await(
-        () -> {
-          MemberChange.Result result =
-              cluster.leader().member().roster().change(change, 5_000).get();
-          assertNotEquals(Verdict.UNFIT, result.verdict(), result::detail);
-          return result.verdict() == Verdict.DONE;
-        });
+    await(() -> {
+      MemberChange.Result result = cluster.leader().member().roster().change(change, 5_000).get();
+      assertNotEquals(Verdict.UNFIT, result.verdict(), result::detail);
+      return result.verdict() == Verdict.DONE;
+    });
   }
 
   /** Waits until every running node has applied the addresses and has no move pending. */
   private void awaitAddresses(SortedMap<NodeName, HostPort> expected) {
     for (LocalNode node : cluster.nodes.stream().filter(LocalNode::isRunning).toList()) {
-      await(
-          () ->
-              node.member()
-                      .read(view -> MembershipWatch.addresses(view.cluster().members()))
-                      .equals(expected)
-                  && AddressBook.open(addressFile(node.name)).pending() == null);
+      await(() ->
+          node.member()
+                  .read(view -> MembershipWatch.addresses(view.cluster().members()))
+                  .equals(expected)
+              && AddressBook.open(addressFile(node.name)).pending() == null);
     }
   }
 
   private static void awaitCommit(LocalNode node) {
-    await(
-        () ->
-            node.submit(new IncarnationCommand.ReportClock()).get()
-                instanceof Submission.Committed);
+    await(() ->
+        node.submit(new IncarnationCommand.ReportClock()).get() instanceof Submission.Committed);
   }
 
   private static void await(Callable<Boolean> condition) {

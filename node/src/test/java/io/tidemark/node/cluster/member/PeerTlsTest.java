@@ -82,10 +82,9 @@ class PeerTlsTest {
   private static void requireCommits(LocalNode node) {
     Awaitility.await()
         .atMost(LocalCluster.WAIT_MAX)
-        .until(
-            () ->
-                node.submit(new IncarnationCommand.ReportClock()).get()
-                    instanceof Submission.Committed);
+        .until(() ->
+            node.submit(new IncarnationCommand.ReportClock()).get()
+                instanceof Submission.Committed);
   }
 
   @Test
@@ -147,16 +146,15 @@ class PeerTlsTest {
               MemberChange.Action.ADD, name, joining.config.raft(), null, MemberChange.ANY_INDEX);
       Awaitility.await()
           .atMost(LocalCluster.WAIT_MAX)
-          .until(
-              () ->
-                  cluster
-                          .leader()
-                          .member()
-                          .roster()
-                          .change(add, REQUEST_TIMEOUT_MILLIS)
-                          .join()
-                          .verdict()
-                      == MemberChange.Verdict.DONE);
+          .until(() ->
+              cluster
+                      .leader()
+                      .member()
+                      .roster()
+                      .change(add, REQUEST_TIMEOUT_MILLIS)
+                      .join()
+                      .verdict()
+                  == MemberChange.Verdict.DONE);
       cluster.awaitRegistered(joining);
       requireCommits(joining);
     }

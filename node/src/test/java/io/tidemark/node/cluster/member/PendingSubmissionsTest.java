@@ -56,14 +56,13 @@ final class PendingSubmissionsTest {
   void callbacksDoNotBlockTheMonitoringThread() {
     CountDownLatch submitted = new CountDownLatch(1);
     CompletableFuture<Void> next =
-        outstanding.thenAccept(
-            submission -> {
-              try {
-                submitted.await();
-              } catch (InterruptedException e) {
-                throw new IllegalStateException(e);
-              }
-            });
+        outstanding.thenAccept(submission -> {
+          try {
+            submitted.await();
+          } catch (InterruptedException e) {
+            throw new IllegalStateException(e);
+          }
+        });
     ticker.advanceMillis(1_000);
     responses.poll(N1);
     assertFalse(next.isDone());

@@ -24,15 +24,14 @@ final class PoisonedStore implements Store {
 
   @Override
   public <R> R write(Function<? super Tables, R> change) {
-    return store.write(
-        tables -> {
-          R result = change.apply(tables);
-          if (tables.table(NamespaceRecord.TABLE).get(new NamespaceKey(TenantId.DEFAULT, POISON))
-              != null) {
-            throw new IllegalStateException("a bug");
-          }
-          return result;
-        });
+    return store.write(tables -> {
+      R result = change.apply(tables);
+      if (tables.table(NamespaceRecord.TABLE).get(new NamespaceKey(TenantId.DEFAULT, POISON))
+          != null) {
+        throw new IllegalStateException("a bug");
+      }
+      return result;
+    });
   }
 
   @Override

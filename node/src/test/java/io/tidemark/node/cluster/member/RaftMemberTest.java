@@ -198,11 +198,10 @@ class RaftMemberTest {
     Awaitility.await()
         .atMost(LocalCluster.WAIT_MAX)
         .pollInterval(Duration.ofMillis(20))
-        .until(
-            () -> {
-              var _ = leader.submit(new IncarnationCommand.ReportClock());
-              return leader.member().leader() == null;
-            });
+        .until(() -> {
+          var _ = leader.submit(new IncarnationCommand.ReportClock());
+          return leader.member().leader() == null;
+        });
   }
 
   @Test
@@ -223,14 +222,13 @@ class RaftMemberTest {
       LocalNode requester = cluster.nodes.get((cluster.nodes.indexOf(next) + 1) % 3);
       Awaitility.await()
           .atMost(LocalCluster.WAIT_MAX)
-          .until(
-              () ->
-                  requester
-                      .member()
-                      .peers()
-                      .handOver(Optional.of(next.name), 5_000)
-                      .get()
-                      .equals(new LeadershipTransfer.Done(next.name)));
+          .until(() ->
+              requester
+                  .member()
+                  .peers()
+                  .handOver(Optional.of(next.name), 5_000)
+                  .get()
+                  .equals(new LeadershipTransfer.Done(next.name)));
       assertEquals(next.name, cluster.leader().name);
     }
     LeadershipTransfer unknown =
@@ -246,10 +244,9 @@ class RaftMemberTest {
     down.close();
     Awaitility.await()
         .atMost(LocalCluster.WAIT_MAX)
-        .until(
-            () ->
-                leader.member().leaveLeadership(5_000).get()
-                    && !leader.name.equals(leader.member().leader()));
+        .until(() ->
+            leader.member().leaveLeadership(5_000).get()
+                && !leader.name.equals(leader.member().leader()));
     assertNotEquals(down.name, cluster.leader().name);
   }
 
@@ -334,15 +331,13 @@ class RaftMemberTest {
     try {
       Awaitility.await()
           .atMost(LocalCluster.WAIT_MAX)
-          .untilAsserted(
-              () -> {
-                List<NodeTraffic> nodes =
-                    cluster.node(1).member().peers().traffic(REQUEST_TIMEOUT_MILLIS).get();
-                assertEquals(List.of("n1", "n2"), nodes.stream().map(NodeTraffic::name).toList());
-                assertTrue(
-                    unknown.stream().anyMatch(method -> method.contains("traffic")),
-                    unknown::toString);
-              });
+          .untilAsserted(() -> {
+            List<NodeTraffic> nodes =
+                cluster.node(1).member().peers().traffic(REQUEST_TIMEOUT_MILLIS).get();
+            assertEquals(List.of("n1", "n2"), nodes.stream().map(NodeTraffic::name).toList());
+            assertTrue(
+                unknown.stream().anyMatch(method -> method.contains("traffic")), unknown::toString);
+          });
     } finally {
       server.shutdownNow().awaitTermination();
     }

@@ -192,34 +192,29 @@ class SkippedEntryTest {
     Map<LocalNode, CompletableFuture<RaftMember>> starts = new HashMap<>();
     Awaitility.await()
         .atMost(LocalCluster.WAIT_MAX.multipliedBy(2))
-        .until(
-            () -> {
-              for (LocalNode node : cluster.nodes) {
-                CompletableFuture<RaftMember> start = starts.get(node);
-                Fault fault = start == null || start.isDone() ? node.faults.poll() : null;
-                if (fault != null) {
-                  assertEquals(Fault.Cause.UNEXPECTED, fault.cause(), fault.detail());
-                  node.close();
-                  starts.put(node, node.start());
-                } else if (start != null && start.isCompletedExceptionally()) {
-                  // The previous run had not released the port yet.
-                  starts.put(node, node.start());
-                }
-              }
-              return cluster.nodes.stream().allMatch(node -> failedAt(node).isPresent());
-            });
+        .until(() -> {
+          for (LocalNode node : cluster.nodes) {
+            CompletableFuture<RaftMember> start = starts.get(node);
+            Fault fault = start == null || start.isDone() ? node.faults.poll() : null;
+            if (fault != null) {
+              assertEquals(Fault.Cause.UNEXPECTED, fault.cause(), fault.detail());
+              node.close();
+              starts.put(node, node.start());
+            } else if (start != null && start.isCompletedExceptionally()) {
+              // The previous run had not released the port yet.
+              starts.put(node, node.start());
+            }
+          }
+          return cluster.nodes.stream().allMatch(node -> failedAt(node).isPresent());
+        });
   }
 
   private void awaitEqual() {
     Awaitility.await()
         .atMost(LocalCluster.WAIT_MAX)
-        .until(
-            () ->
-                cluster.nodes.stream()
-                        .map(node -> node.member().read(StateHash::of))
-                        .distinct()
-                        .count()
-                    == 1);
+        .until(() ->
+            cluster.nodes.stream().map(node -> node.member().read(StateHash::of)).distinct().count()
+                == 1);
   }
 
   private static Optional<LogPosition> failedAt(LocalNode node) {

@@ -61,13 +61,9 @@ final class StalledEntriesTest {
           leader.entry(new IncarnationCommand.ReportClock()).envelopes().getFirst().by(MARKER);
       await()
           .atMost(LocalCluster.WAIT_MAX)
-          .until(
-              () ->
-                  !(leader
-                          .member()
-                          .submit(new Entry(List.of(marked)), LocalNode.SUBMIT_MILLIS)
-                          .get()
-                      instanceof Submission.Refused));
+          .until(() ->
+              !(leader.member().submit(new Entry(List.of(marked)), LocalNode.SUBMIT_MILLIS).get()
+                  instanceof Submission.Refused));
       var proposed = new LocalNode.Proposed(leader.name, marked.nonce());
       await()
           .atMost(LocalCluster.WAIT_MAX)

@@ -91,15 +91,14 @@ class SubmissionTest {
   private void requireOutcomesMatchLog(LocalNode node) {
     Map<LocalNode.Proposed, Integer> applied = new HashMap<>();
     node.appliedHere.forEach(proposed -> applied.merge(proposed, 1, Integer::sum));
-    submissions.forEach(
-        (proposed, submission) -> {
-          int times = applied.getOrDefault(proposed, 0);
-          switch (submission.join()) {
-            case Submission.Committed ignored -> assertEquals(1, times, proposed + " committed");
-            case Submission.Refused refused -> assertEquals(0, times, proposed + " " + refused);
-            case Submission.Unknown unknown -> assertTrue(times <= 1, proposed + " " + unknown);
-          }
-        });
+    submissions.forEach((proposed, submission) -> {
+      int times = applied.getOrDefault(proposed, 0);
+      switch (submission.join()) {
+        case Submission.Committed ignored -> assertEquals(1, times, proposed + " committed");
+        case Submission.Refused refused -> assertEquals(0, times, proposed + " " + refused);
+        case Submission.Unknown unknown -> assertTrue(times <= 1, proposed + " " + unknown);
+      }
+    });
   }
 
   private long committed() {

@@ -338,10 +338,8 @@ final class ClockJumpsTest {
               new Entry(List.of(envelope), carried, jumps.leadMillis(envelope.clockMillis())));
       return cluster
           .store
-          .write(
-              tables ->
-                  ReplicatedState.apply(
-                      tables, cluster.nextPosition(), EntryEncoding.decode(logged)))
+          .write(tables ->
+              ReplicatedState.apply(tables, cluster.nextPosition(), EntryEncoding.decode(logged)))
           .getFirst()
           .outcome();
     }

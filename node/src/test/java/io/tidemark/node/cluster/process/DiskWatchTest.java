@@ -89,9 +89,8 @@ final class DiskWatchTest {
   void theAutomaticReserveGrowsWithTheHistoryUpToATenthOfTheDisk() {
     assertNull(poll(watch(-1), 96, 10));
     assertNotNull(poll(watch(-1), 96, 9));
-    store.writeOnly(
-        tables ->
-            tables.table(IdempotencyCount.TABLE).put(OneRow.KEY, new IdempotencyCount(100 * MIB)));
+    store.writeOnly(tables ->
+        tables.table(IdempotencyCount.TABLE).put(OneRow.KEY, new IdempotencyCount(100 * MIB)));
     assertNull(poll(watch(-1), 100_000, 2_512));
     assertNotNull(poll(watch(-1), 100_000, 2_511));
   }

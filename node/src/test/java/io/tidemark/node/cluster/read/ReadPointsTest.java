@@ -15,12 +15,11 @@ class ReadPointsTest {
 
   private final List<CompletableFuture<ReadPoint>> rounds = new ArrayList<>();
   private final ReadPoints points =
-      new ReadPoints(
-          () -> {
-            CompletableFuture<ReadPoint> round = new CompletableFuture<>();
-            rounds.add(round);
-            return round;
-          });
+      new ReadPoints(() -> {
+        CompletableFuture<ReadPoint> round = new CompletableFuture<>();
+        rounds.add(round);
+        return round;
+      });
 
   @Test
   void aCallNeverJoinsARoundThatBeganBeforeIt() {

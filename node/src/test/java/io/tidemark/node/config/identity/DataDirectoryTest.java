@@ -66,12 +66,10 @@ final class DataDirectoryTest {
     Identity first = Identity.prepared("7c9e6679-7425-40de-944b-e07fc1f90ae7", SELF, peers, null);
     try (DataDirectory directory = DataDirectory.open(root, SELF)) {
       directory.record(first);
-      directory.update(
-          before -> {
-            assertEquals(
-                Optional.of(first), TestingNode.get(TestingNode.later(directory::identity)));
-            return before.formed();
-          });
+      directory.update(before -> {
+        assertEquals(Optional.of(first), TestingNode.get(TestingNode.later(directory::identity)));
+        return before.formed();
+      });
       assertEquals(Optional.of(first.formed()), directory.identity());
     }
   }

@@ -53,18 +53,17 @@ final class LeaseServiceTest {
   private void fillPools() {
     node.log
         .store()
-        .writeOnly(
-            tables -> {
-              tables
-                  .table(TenantRecord.TABLE)
-                  .put(ACME, new TenantRecord(ACME, TenantLimits.NONE, 0, 0, 0, 0));
-              for (int i = 0; i < PoolRecord.TABLE.userRowsMax() / 2; i++) {
-                NamespaceName name = new NamespaceName("known-" + i);
-                tables
-                    .table(PoolRecord.TABLE)
-                    .put(new NamespaceKey(ACME, name), new PoolRecord(10, 0, null));
-              }
-            });
+        .writeOnly(tables -> {
+          tables
+              .table(TenantRecord.TABLE)
+              .put(ACME, new TenantRecord(ACME, TenantLimits.NONE, 0, 0, 0, 0));
+          for (int i = 0; i < PoolRecord.TABLE.userRowsMax() / 2; i++) {
+            NamespaceName name = new NamespaceName("known-" + i);
+            tables
+                .table(PoolRecord.TABLE)
+                .put(new NamespaceKey(ACME, name), new PoolRecord(10, 0, null));
+          }
+        });
   }
 
   private Object claim(TenantId tenant, String pool) {

@@ -82,11 +82,10 @@ final class LeaseWaitingTest {
     var watch = TestingNode.later(() -> leases.watch(CONTEXT, JOB, token, Duration.ofSeconds(30)));
     // The watch may begin at any moment of this.
     await()
-        .until(
-            () -> {
-              cluster.passMillis(100);
-              return watch.isDone();
-            });
+        .until(() -> {
+          cluster.passMillis(100);
+          return watch.isDone();
+        });
     assertEquals(Optional.empty(), TestingNode.get(watch));
     leases.acquire(CONTEXT, JOB, "b", TTL);
   }

@@ -123,11 +123,10 @@ final class MonotonicGeneratorTest {
     node.log.next(Fate.LOSE_REPLY);
     CompletableFuture<Result<List<String>>> waiting = node.issueLater(generator, 2);
     await()
-        .untilAsserted(
-            () -> {
-              node.ticker.advanceMillis(25);
-              assertTrue(waiting.isDone());
-            });
+        .untilAsserted(() -> {
+          node.ticker.advanceMillis(25);
+          assertTrue(waiting.isDone());
+        });
     assertEquals(List.of("3", "4"), ids(get(waiting)));
   }
 
@@ -145,11 +144,10 @@ final class MonotonicGeneratorTest {
     await().until(() -> generator.waiting() == 4);
 
     await()
-        .untilAsserted(
-            () -> {
-              node.ticker.advanceMillis(25);
-              assertTrue(gathered.stream().allMatch(CompletableFuture::isDone));
-            });
+        .untilAsserted(() -> {
+          node.ticker.advanceMillis(25);
+          assertTrue(gathered.stream().allMatch(CompletableFuture::isDone));
+        });
     assertEquals(List.of("2"), ids(get(gathered.get(0))));
     assertEquals(List.of("3", "4"), ids(get(gathered.get(1))));
     assertEquals(List.of("5", "6", "7"), ids(get(gathered.get(2))));
@@ -295,10 +293,9 @@ final class MonotonicGeneratorTest {
     var first = joined(generator, 1);
     await().until(() -> node.log.held() == 1);
     var failing =
-        first.thenAccept(
-            ids -> {
-              throw new IllegalStateException("what a connection does with it");
-            });
+        first.thenAccept(ids -> {
+          throw new IllegalStateException("what a connection does with it");
+        });
     var second = joined(generator, 1);
     node.log.release(0);
     assertTrue(failing.isCompletedExceptionally());
@@ -326,21 +323,18 @@ final class MonotonicGeneratorTest {
     AtomicLong received = new AtomicLong();
     List<CompletableFuture<Long>> clients =
         IntStream.range(0, 8)
-            .mapToObj(
-                client ->
-                    TestingNode.later(
-                        () -> {
-                          long requested = 0;
-                          for (; requested < 2_000; requested++) {
-                            long before = received.get();
-                            int at = (int) ((client + requested) % 2);
-                            long value =
-                                Long.parseLong(id(nodes.get(at).issue(generators.get(at), 1)));
-                            assertTrue(value > before, "%d after %d".formatted(value, before));
-                            received.accumulateAndGet(value, Math::max);
-                          }
-                          return requested;
-                        }))
+            .mapToObj(client ->
+                TestingNode.later(() -> {
+                  long requested = 0;
+                  for (; requested < 2_000; requested++) {
+                    long before = received.get();
+                    int at = (int) ((client + requested) % 2);
+                    long value = Long.parseLong(id(nodes.get(at).issue(generators.get(at), 1)));
+                    assertTrue(value > before, "%d after %d".formatted(value, before));
+                    received.accumulateAndGet(value, Math::max);
+                  }
+                  return requested;
+                }))
             .toList();
     long total = clients.stream().mapToLong(client -> get(client)).sum();
     assertEquals(16_000, total);

@@ -123,11 +123,10 @@ final class RangeGeneratorTest {
     node.log.next(Fate.LOSE_REPLY);
     CompletableFuture<Result<List<String>>> waiting = node.issueLater(generator, 3);
     await()
-        .untilAsserted(
-            () -> {
-              node.ticker.advanceMillis(25);
-              assertTrue(waiting.isDone());
-            });
+        .untilAsserted(() -> {
+          node.ticker.advanceMillis(25);
+          assertTrue(waiting.isDone());
+        });
     assertEquals(values(4, 6), ids(get(waiting)));
   }
 
@@ -138,11 +137,10 @@ final class RangeGeneratorTest {
     node.log.next(Fate.LOSE_ENTRY);
     CompletableFuture<Result<List<String>>> waiting = node.issueLater(generator, 7);
     await()
-        .untilAsserted(
-            () -> {
-              node.ticker.advanceMillis(25);
-              assertTrue(waiting.isDone());
-            });
+        .untilAsserted(() -> {
+          node.ticker.advanceMillis(25);
+          assertTrue(waiting.isDone());
+        });
     assertEquals(values(1, 7), ids(get(waiting)));
 
     long mark = node.highWaterMark(namespace);

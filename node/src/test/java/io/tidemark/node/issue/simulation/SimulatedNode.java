@@ -104,15 +104,14 @@ final class SimulatedNode implements AppliedState {
     var _ =
         proposer
             .propose(registration, RequestContext.ofNode())
-            .thenAccept(
-                proposal -> {
-                  if (proposal instanceof Proposal.Decided(_, IncarnationRegistered done, _)) {
-                    proposer.register(done.number());
-                    process.after(0, this::open);
-                  } else {
-                    process.after(100, () -> register(registration));
-                  }
-                });
+            .thenAccept(proposal -> {
+              if (proposal instanceof Proposal.Decided(_, IncarnationRegistered done, _)) {
+                proposer.register(done.number());
+                process.after(0, this::open);
+              } else {
+                process.after(100, () -> register(registration));
+              }
+            });
   }
 
   private void open() {
@@ -189,21 +188,19 @@ final class SimulatedNode implements AppliedState {
     var _ =
         service
             .issue(request, this::onThread)
-            .thenAccept(
-                result -> {
-                  switch (result) {
-                    case Result.Failure<IssuedIds>(var why) -> respond.accept(Result.failure(why));
-                    case Result.Success<IssuedIds>(var issued) -> {
-                      world.happened(Happening.ISSUED_AFTER_WAITING, member);
-                      respond.accept(Result.of(issued.ids()));
-                    }
-                  }
-                })
-            .exceptionally(
-                thrown -> {
-                  world.threw(thrown);
-                  return null;
-                });
+            .thenAccept(result -> {
+              switch (result) {
+                case Result.Failure<IssuedIds>(var why) -> respond.accept(Result.failure(why));
+                case Result.Success<IssuedIds>(var issued) -> {
+                  world.happened(Happening.ISSUED_AFTER_WAITING, member);
+                  respond.accept(Result.of(issued.ids()));
+                }
+              }
+            })
+            .exceptionally(thrown -> {
+              world.threw(thrown);
+              return null;
+            });
   }
 
   private CompletableFuture<Result<IssuedIds>> onThread(Supplier<Result<IssuedIds>> task) {

@@ -27,9 +27,8 @@ final class RangePoolTest {
 
   private final ConcurrentLinkedQueue<Ended> ended = new ConcurrentLinkedQueue<>();
   private final RangePool pool =
-      new RangePool(
-          (holding, taken) ->
-              ended.add(new Ended(holding.range().first(), holding.range().valueAt(taken))));
+      new RangePool((holding, taken) ->
+          ended.add(new Ended(holding.range().first(), holding.range().valueAt(taken))));
 
   private static RangeHolding holding(long first, long end) {
     return new RangeHolding(new IdRange(first, end, 1), 1, PeriodLabel.NONE);
@@ -119,16 +118,14 @@ final class RangePoolTest {
     pool.add(holding(0, 2_000_000));
     List<CompletableFuture<BitSet>> takers =
         IntStream.range(0, 4)
-            .mapToObj(
-                taker ->
-                    TestingNode.later(
-                        () -> {
-                          BitSet mine = new BitSet(2_000_000);
-                          for (int i = 0; i < 500_000; i++) {
-                            mine.set((int) values(pool.take(1)).getFirst().longValue());
-                          }
-                          return mine;
-                        }))
+            .mapToObj(taker ->
+                TestingNode.later(() -> {
+                  BitSet mine = new BitSet(2_000_000);
+                  for (int i = 0; i < 500_000; i++) {
+                    mine.set((int) values(pool.take(1)).getFirst().longValue());
+                  }
+                  return mine;
+                }))
             .toList();
     BitSet all = new BitSet(2_000_000);
     for (CompletableFuture<BitSet> taker : takers) {
@@ -151,18 +148,16 @@ final class RangePoolTest {
       ConcurrentLinkedQueue<Long> taken = new ConcurrentLinkedQueue<>();
       List<CompletableFuture<Boolean>> takers =
           IntStream.range(0, 4)
-              .mapToObj(
-                  taker ->
-                      TestingNode.later(
-                          () -> {
-                            for (int i = 0; i < 40; i++) {
-                              List<RangePool.Block> blocks = fresh.take(1 + (i + taker) % 13);
-                              if (blocks != null) {
-                                taken.addAll(values(blocks));
-                              }
-                            }
-                            return true;
-                          }))
+              .mapToObj(taker ->
+                  TestingNode.later(() -> {
+                    for (int i = 0; i < 40; i++) {
+                      List<RangePool.Block> blocks = fresh.take(1 + (i + taker) % 13);
+                      if (blocks != null) {
+                        taken.addAll(values(blocks));
+                      }
+                    }
+                    return true;
+                  }))
               .toList();
       fresh.drop();
       takers.forEach(taker -> assertTrue(TestingNode.get(taker)));

@@ -319,13 +319,11 @@ final class WorkerLineTest {
       issue(node, line, 1);
       List<CompletableFuture<Boolean>> drops =
           IntStream.range(0, 4)
-              .mapToObj(
-                  i ->
-                      TestingNode.later(
-                          () -> {
-                            line.drop();
-                            return true;
-                          }))
+              .mapToObj(i ->
+                  TestingNode.later(() -> {
+                    line.drop();
+                    return true;
+                  }))
               .toList();
       drops.forEach(drop -> assertTrue(get(drop)));
       List<WindowCommand.ReleaseWorker> released =

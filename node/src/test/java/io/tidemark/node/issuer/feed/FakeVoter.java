@@ -94,12 +94,11 @@ public final class FakeVoter {
   }
 
   FakeVoter(int level) {
-    log.onApplied(
-        (entry, replies) -> {
-          LogPosition position = cluster().applied();
-          feed.applied(position, entry, replies);
-          feed.advanced(position);
-        });
+    log.onApplied((entry, replies) -> {
+      LogPosition position = cluster().applied();
+      feed.applied(position, entry, replies);
+      feed.advanced(position);
+    });
     new Registration(
             proposer,
             new TestingScheduler(),

@@ -42,13 +42,9 @@ final class IssuerBatchesTest {
           new Submission.Committed(
               POSITION,
               entry.envelopes().stream()
-                  .map(
-                      envelope ->
-                          new Reply(
-                              envelope.incarnation(),
-                              envelope.nonce(),
-                              0,
-                              new IssuerOutcome.Left()))
+                  .map(envelope ->
+                      new Reply(
+                          envelope.incarnation(), envelope.nonce(), 0, new IssuerOutcome.Left()))
                   .toList()));
     }
   }
@@ -125,18 +121,17 @@ final class IssuerBatchesTest {
       String tenant, Command command, int bytes, long... nonces) {
     return batches.submit(
         Arrays.stream(nonces)
-            .mapToObj(
-                nonce ->
-                    new Envelope(
-                        new NodeName("issuer"),
-                        new IncarnationNumber(4),
-                        0,
-                        nonce,
-                        new TenantId(tenant),
-                        "",
-                        "",
-                        FeatureLevel.ISSUERS,
-                        command))
+            .mapToObj(nonce ->
+                new Envelope(
+                    new NodeName("issuer"),
+                    new IncarnationNumber(4),
+                    0,
+                    nonce,
+                    new TenantId(tenant),
+                    "",
+                    "",
+                    FeatureLevel.ISSUERS,
+                    command))
             .toList(),
         bytes,
         TIMEOUT_MILLIS);

@@ -227,11 +227,10 @@ final class DecodingServiceTest {
   void anUnknownNamespaceIsReportedOnlyAfterALinearizableRead() {
     assertEquals(Problem.Code.NAMESPACE_NOT_FOUND, problemOf(() -> decode("1", "late")).code());
     assertEquals(1, node.log.readCount());
-    node.log.reads(
-        () -> {
-          node.put("late", SequenceRule.DEFAULT);
-          return new ReadPoint.Reached(node.log.store().read(view -> view.cluster().applied()));
-        });
+    node.log.reads(() -> {
+      node.put("late", SequenceRule.DEFAULT);
+      return new ReadPoint.Reached(node.log.store().read(view -> view.cluster().applied()));
+    });
     assertEquals(Kind.SEQUENCE, readings("1", "late").getFirst().kind());
     assertTrue(node.log.readCount() == 2);
   }
@@ -248,11 +247,10 @@ final class DecodingServiceTest {
             return (caughtUp.get() ? node : behind).log.store().read(query);
           }
         };
-    node.log.reads(
-        () -> {
-          caughtUp.set(true);
-          return new ReadPoint.Reached(node.log.store().read(view -> view.cluster().applied()));
-        });
+    node.log.reads(() -> {
+      caughtUp.set(true);
+      return new ReadPoint.Reached(node.log.store().read(view -> view.cluster().applied()));
+    });
     DecodingService requested =
         new DecodingService(
             new ClusterState(lagging, node.log, node.leaderTracker), node.context.printing());

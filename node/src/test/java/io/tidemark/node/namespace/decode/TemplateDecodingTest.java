@@ -193,15 +193,14 @@ class TemplateDecodingTest {
     NamespaceRule rule =
         NamespaceRule.of(DAILY.withTemplate(DAILY.template(), Reset.DAILY, "Europe/Atlantis"));
     Problem refused =
-        problemOf(
-            () ->
-                namespaces.put(
-                    RequestContext.ofNode(),
-                    ORDERS,
-                    rule,
-                    Precondition.none(),
-                    false,
-                    new NamespaceService.Options(false, false)));
+        problemOf(() ->
+            namespaces.put(
+                RequestContext.ofNode(),
+                ORDERS,
+                rule,
+                Precondition.none(),
+                false,
+                new NamespaceService.Options(false, false)));
     assertEquals("zone", refused.faults().getFirst().field());
     assertEquals("zone", problemOf(() -> preview(Optional.of(rule))).faults().getFirst().field());
   }
@@ -223,10 +222,9 @@ class TemplateDecodingTest {
 
   private Raised raise(Optional<String> period, long to) {
     return get(
-        later(
-            () ->
-                TestingMarks.of(node, new FakePeers())
-                    .raise(RequestContext.ofNode(), ORDERS, new Raise(period, "", to, ""), null)));
+        later(() ->
+            TestingMarks.of(node, new FakePeers())
+                .raise(RequestContext.ofNode(), ORDERS, new Raise(period, "", to, ""), null)));
   }
 
   @Test

@@ -80,14 +80,13 @@ final class MarkServiceTest {
             List.of(NamespacePattern.ALL));
     node.log
         .store()
-        .writeOnly(
-            tables ->
-                tables
-                    .table(RestoreHistory.TABLE)
-                    .put(
-                        OneRow.KEY,
-                        new RestoreHistory(
-                            EpochFloor.NONE, List.of(restore), RefHold.NONE, List.of())));
+        .writeOnly(tables ->
+            tables
+                .table(RestoreHistory.TABLE)
+                .put(
+                    OneRow.KEY,
+                    new RestoreHistory(
+                        EpochFloor.NONE, List.of(restore), RefHold.NONE, List.of())));
   }
 
   @Test
@@ -195,10 +194,9 @@ final class MarkServiceTest {
         problemOf(() -> marks.raise(CONTEXT, NAME, other, "k")).code());
     assertEquals(
         Code.SERIES_INVALID,
-        problemOf(
-                () ->
-                    marks.raise(
-                        CONTEXT, NAME, new MarkService.Raise(Optional.empty(), "", 50, ""), null))
+        problemOf(() ->
+                marks.raise(
+                    CONTEXT, NAME, new MarkService.Raise(Optional.empty(), "", 50, ""), null))
             .code());
   }
 
@@ -269,14 +267,13 @@ final class MarkServiceTest {
 
   private Hold page(Store store, Optional<String> token) {
     NamespaceKey key = new NamespaceKey(TenantId.DEFAULT, NAME);
-    return store.read(
-        view ->
-            new LineEnds(node.context.printing())
-                .page(
-                    view,
-                    Objects.requireNonNull(view.table(NamespaceRecord.TABLE).get(key)),
-                    3,
-                    token));
+    return store.read(view ->
+        new LineEnds(node.context.printing())
+            .page(
+                view,
+                Objects.requireNonNull(view.table(NamespaceRecord.TABLE).get(key)),
+                3,
+                token));
   }
 
   @Test

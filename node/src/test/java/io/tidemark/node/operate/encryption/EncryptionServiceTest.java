@@ -285,11 +285,10 @@ final class EncryptionServiceTest {
 
   private Problem undecidedRotation(@Nullable String replaces) {
     node.log()
-        .always(
-            () -> {
-              node.ticker().advanceMillis(NodeLimits.DEFAULT.get(Limit.CHANGE_MILLIS_MAX));
-              return Fate.LOSE_ENTRY;
-            });
+        .always(() -> {
+          node.ticker().advanceMillis(NodeLimits.DEFAULT.get(Limit.CHANGE_MILLIS_MAX));
+          return Fate.LOSE_ENTRY;
+        });
     Problem problem = problemOf(() -> service().rotate(CONTEXT, KeyKind.DATA, replaces));
     assertEquals(Problem.Effect.UNKNOWN, problem.effect());
     return problem;

@@ -235,11 +235,10 @@ final class SearchServiceTest {
             List.of(NamespacePattern.ALL));
     node.log
         .store()
-        .writeOnly(
-            tables ->
-                tables
-                    .table(RestoreHistory.TABLE)
-                    .put(OneRow.KEY, RestoreHistory.of(tables).then(restore)));
+        .writeOnly(tables ->
+            tables
+                .table(RestoreHistory.TABLE)
+                .put(OneRow.KEY, RestoreHistory.of(tables).then(restore)));
 
     assertEquals(
         List.of(

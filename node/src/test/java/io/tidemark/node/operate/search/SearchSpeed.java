@@ -107,10 +107,9 @@ final class SearchSpeed {
       report(
           "a page of filtered events",
           () ->
-              store.read(
-                  view ->
-                      new EventSelection(view, SHOP.caller(), filter)
-                          .backwards(Long.MAX_VALUE, 50, EventService.SCANNED_MAX)));
+              store.read(view ->
+                  new EventSelection(view, SHOP.caller(), filter)
+                      .backwards(Long.MAX_VALUE, 50, EventService.SCANNED_MAX)));
     }
   }
 

@@ -25,12 +25,11 @@ final class AdmissionCheckTest {
     assertEquals("", faultAt(client));
     assertTrue(faultAt(null).contains("no archive location"));
     assertTrue(faultAt(new InMemoryStore()).contains("is not the storage"));
-    client.before(
-        (operation, _) -> {
-          if (operation == InMemoryStore.Operation.PUT) {
-            throw new IOException("read-only");
-          }
-        });
+    client.before((operation, _) -> {
+      if (operation == InMemoryStore.Operation.PUT) {
+        throw new IOException("read-only");
+      }
+    });
     assertEquals("read-only", faultAt(client));
     Awaitility.await().until(() -> store.keys(ArchiveKeys.PROBES).isEmpty());
   }
@@ -48,12 +47,11 @@ final class AdmissionCheckTest {
   void neitherOneFailureNorAFailedDeleteKeepsANodeOut() {
     InMemoryStore client = store.newClient();
     AtomicBoolean first = new AtomicBoolean(true);
-    client.before(
-        (operation, _) -> {
-          if (first.getAndSet(false) || operation == InMemoryStore.Operation.DELETE) {
-            throw new IOException("slow down");
-          }
-        });
+    client.before((operation, _) -> {
+      if (first.getAndSet(false) || operation == InMemoryStore.Operation.DELETE) {
+        throw new IOException("slow down");
+      }
+    });
     assertEquals("", faultAt(client));
   }
 

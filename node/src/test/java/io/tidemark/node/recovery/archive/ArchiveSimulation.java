@@ -254,12 +254,11 @@ final class ArchiveSimulation implements RestoreClock {
   private boolean restore() throws IOException {
     assertFalse(serving().isEmpty(), "every cluster has halted without a fence");
     InMemoryStore client = objects.newClient();
-    client.before(
-        (operation, _) -> {
-          if (operation == InMemoryStore.Operation.PUT) {
-            runEvents(10);
-          }
-        });
+    client.before((operation, _) -> {
+      if (operation == InMemoryStore.Operation.PUT) {
+        runEvents(10);
+      }
+    });
     Path file = newFile();
     ReplayReport report;
     try {

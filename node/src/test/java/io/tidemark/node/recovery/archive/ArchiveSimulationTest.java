@@ -39,11 +39,10 @@ final class ArchiveSimulationTest {
     long first = Long.getLong("simulation.base", new SplittableRandom().nextLong(1L << 62));
     int seeds = Integer.getInteger("simulation.seeds", SEEDS_DEFAULT);
     LongStream.range(first, first + seeds)
-        .forEach(
-            seed ->
-                assertDoesNotThrow(
-                    () -> run(seed, Mutant.NONE),
-                    "replay it with -Dsimulation.seeds=1 -Dsimulation.base=" + seed));
+        .forEach(seed ->
+            assertDoesNotThrow(
+                () -> run(seed, Mutant.NONE),
+                "replay it with -Dsimulation.seeds=1 -Dsimulation.base=" + seed));
   }
 
   @Test

@@ -87,10 +87,9 @@ final class ArchiveWriterTest {
   void aLostResponseIsResolvedByRepeatingThePut() throws IOException {
     leader.runAfter(0);
     var reply = leader.apply();
-    leader.store.after(
-        (_, _) -> {
-          throw new IOException("lost");
-        });
+    leader.store.after((_, _) -> {
+      throw new IOException("lost");
+    });
     assertFails("lost");
     assertFalse(reply.isDone());
 
@@ -334,12 +333,11 @@ final class ArchiveWriterTest {
   @Test
   void theRegularTestPassesWithoutItsDeleteAndReusesTheObject() throws IOException {
     ProbeNames names = new ProbeNames();
-    leader.store.before(
-        (operation, _) -> {
-          if (operation == Operation.DELETE) {
-            throw new IOException("denied");
-          }
-        });
+    leader.store.before((operation, _) -> {
+      if (operation == Operation.DELETE) {
+        throw new IOException("denied");
+      }
+    });
     assertNull(StoreProbe.checkRoutinely(leader.store, names, leader.record(), () -> 0).error());
     assertEquals(1, leader.store.keys(ArchiveKeys.PROBES).size());
     leader.store.heal();
@@ -353,12 +351,11 @@ final class ArchiveWriterTest {
     assertNull(
         StoreProbe.checkRoutinely(leader.store, new ProbeNames(), leader.record(), () -> 0)
             .error());
-    leader.store.before(
-        (operation, _) -> {
-          if (operation == Operation.PUT) {
-            throw new IOException("read-only");
-          }
-        });
+    leader.store.before((operation, _) -> {
+      if (operation == Operation.PUT) {
+        throw new IOException("read-only");
+      }
+    });
     assertThrows(
         IOException.class,
         () -> StoreProbe.checkRoutinely(leader.store, new ProbeNames(), leader.record(), () -> 0));

@@ -108,12 +108,11 @@ final class InspectorTest {
 
   @Test
   void aFailedReadIsNoDamage() {
-    store.before(
-        (operation, _) -> {
-          if (operation == Operation.GET) {
-            throw new IOException("down");
-          }
-        });
+    store.before((operation, _) -> {
+      if (operation == Operation.GET) {
+        throw new IOException("down");
+      }
+    });
     inspectAfter(0);
     assertTrue(inspector.trusts(base));
   }

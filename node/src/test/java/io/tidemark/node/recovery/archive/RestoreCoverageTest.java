@@ -89,11 +89,10 @@ final class RestoreCoverageTest {
   @Test
   void theLinesOfAPurgedTenantNeedNoBound() {
     MemoryStore restored = withDocuments(0);
-    restored.writeOnly(
-        tables ->
-            tables
-                .table(DeletedTenant.TABLE)
-                .put(TenantId.DEFAULT, new DeletedTenant(TenantRecord.BEGINNING, 0, true, 0)));
+    restored.writeOnly(tables ->
+        tables
+            .table(DeletedTenant.TABLE)
+            .put(TenantId.DEFAULT, new DeletedTenant(TenantRecord.BEGINNING, 0, true, 0)));
 
     assertTrue(
         withDocuments(5).read(view -> RestoreCoverage.shortfall(view, restored::read)).isEmpty());
@@ -102,10 +101,9 @@ final class RestoreCoverageTest {
   private static MemoryStore withDocuments(int count) {
     MemoryStore state = new MemoryStore();
     state.writeOnly(tables -> ReplicatedState.begin(tables, new UUID(0, 1).toString()));
-    state.writeOnly(
-        tables ->
-            ReplicatedState.changeMembers(
-                tables, new LogPosition(1, 1), Membership.ofVoters(Set.of(NODE))));
+    state.writeOnly(tables ->
+        ReplicatedState.changeMembers(
+            tables, new LogPosition(1, 1), Membership.ofVoters(Set.of(NODE))));
     apply(
         state,
         new IncarnationCommand.RegisterIncarnation(

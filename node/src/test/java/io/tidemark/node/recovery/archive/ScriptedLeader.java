@@ -121,11 +121,10 @@ final class ScriptedLeader implements ArchiveWriter.Leader {
   public CompletableFuture<BaseRef> writeBase(long firstSegment) {
     basesBegun++;
     BaseRef base = new BaseRef(firstSegment, index, AUTHOR.token(), 1, clock.millis(), null);
-    return upload.thenApply(
-        _ -> {
-          store.overwrite(base.key(), new byte[1]);
-          return base;
-        });
+    return upload.thenApply(_ -> {
+      store.overwrite(base.key(), new byte[1]);
+      return base;
+    });
   }
 
   @Override

@@ -166,12 +166,11 @@ final class SimulatedLeader implements ArchiveWriter.Leader {
     var _ =
         feed.gate()
             .hold(new Submission.Committed(position, List.of(reply)), REPLY_MILLIS_MAX)
-            .thenAccept(
-                result -> {
-                  if (result instanceof Submission.Committed) {
-                    caller.accept(reply.outcome());
-                  }
-                });
+            .thenAccept(result -> {
+              if (result instanceof Submission.Committed) {
+                caller.accept(reply.outcome());
+              }
+            });
   }
 
   Reply commit(Command command) {

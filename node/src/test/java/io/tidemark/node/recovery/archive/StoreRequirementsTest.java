@@ -19,12 +19,11 @@ final class StoreRequirementsTest {
   @Test
   void aListingMustHaveEveryNewObject() throws IOException {
     assertTrue(StoreRequirements.listsInOrder(store));
-    store.before(
-        (operation, folder) -> {
-          if (operation == Operation.LIST) {
-            store.delete(store.keys(folder).getLast());
-          }
-        });
+    store.before((operation, folder) -> {
+      if (operation == Operation.LIST) {
+        store.delete(store.keys(folder).getLast());
+      }
+    });
     assertFalse(StoreRequirements.listsInOrder(store));
     assertEquals(List.of(), store.keys(""));
   }
@@ -32,12 +31,11 @@ final class StoreRequirementsTest {
   @Test
   void aThrottledRacerHasLost() throws Exception {
     Set<String> written = ConcurrentHashMap.newKeySet();
-    store.before(
-        (operation, key) -> {
-          if (operation == Operation.PUT && !written.add(key)) {
-            throw new IOException("429");
-          }
-        });
+    store.before((operation, key) -> {
+      if (operation == Operation.PUT && !written.add(key)) {
+        throw new IOException("429");
+      }
+    });
     UUID race = UUID.randomUUID();
     assertEquals(1, StoreProbe.race(store, race).wins());
     assertEquals(0, StoreProbe.race(store, race).wins());

@@ -99,12 +99,11 @@ final class WriterTermTest {
     plant(1, 10, ROTATIONS);
     start(10, ROTATIONS);
     clock.stepMillis(40_000);
-    store.before(
-        (operation, _) -> {
-          if (operation == InMemoryStore.Operation.PUT) {
-            throw new IOException("denied");
-          }
-        });
+    store.before((operation, _) -> {
+      if (operation == InMemoryStore.Operation.PUT) {
+        throw new IOException("denied");
+      }
+    });
     WriterTerm term = newTerm();
     term.start();
     try {
@@ -152,11 +151,10 @@ final class WriterTermTest {
             null,
             ArchiveRecord.RestoreMark.NONE);
     log.store()
-        .writeOnly(
-            tables -> {
-              tables.table(ArchiveRecord.TABLE).put(OneRow.KEY, record);
-              EncryptionRules.adopt(tables, DataKey.generate(A).wrapped());
-            });
+        .writeOnly(tables -> {
+          tables.table(ArchiveRecord.TABLE).put(OneRow.KEY, record);
+          EncryptionRules.adopt(tables, DataKey.generate(A).wrapped());
+        });
     feed.readFrom(host);
     feed.stateReplaced(snapshotIndex);
     applied.forEach(entry -> feed.logged(() -> entry, List.of()));

@@ -160,14 +160,13 @@ final class BackupServiceTest {
     sorting = true;
     Thread writer =
         Thread.ofPlatform()
-            .unstarted(
-                () -> {
-                  try {
-                    var _ = service.write(work.resolve("scheduled"), null);
-                  } catch (IOException | UncheckedIOException _) {
-                    broken = true;
-                  }
-                });
+            .unstarted(() -> {
+              try {
+                var _ = service.write(work.resolve("scheduled"), null);
+              } catch (IOException | UncheckedIOException _) {
+                broken = true;
+              }
+            });
     writer.start();
     await().until(() -> work.resolve("scheduled.tmp").toFile().length() > 100);
     writer.interrupt();

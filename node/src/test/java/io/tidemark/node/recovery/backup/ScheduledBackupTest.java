@@ -127,12 +127,11 @@ final class ScheduledBackupTest {
     try (var _ = HungFile.at(key)) {
       attempt = Thread.ofPlatform().daemon().start(schedule::attempt);
       await()
-          .until(
-              () -> {
-                node.clock.stepMillis(60_000);
-                schedule.reportIfOverdue();
-                return failed.count() >= 2;
-              });
+          .until(() -> {
+            node.clock.stepMillis(60_000);
+            schedule.reportIfOverdue();
+            return failed.count() >= 2;
+          });
       assertTrue(metrics.get("tidemark.backup.age.seconds").gauge().value() >= 120);
     }
     attempt.join();

@@ -94,13 +94,12 @@ final class CompensationCallsTest {
   private void allow(String name, String url) {
     node.log
         .store()
-        .writeOnly(
-            tables ->
-                tables
-                    .table(DestinationRecord.TABLE)
-                    .put(
-                        new NamespaceKey(TenantId.DEFAULT, new NamespaceName(name)),
-                        new DestinationRecord(url, WebhookSecret.of(new byte[24]), null, 0, 0)));
+        .writeOnly(tables ->
+            tables
+                .table(DestinationRecord.TABLE)
+                .put(
+                    new NamespaceKey(TenantId.DEFAULT, new NamespaceName(name)),
+                    new DestinationRecord(url, WebhookSecret.of(new byte[24]), null, 0, 0)));
   }
 
   /**
@@ -148,11 +147,10 @@ final class CompensationCallsTest {
 
   private void scanUntil(Phase phase, int count) {
     await()
-        .until(
-            () -> {
-              calls.poll();
-              return list(phase).compensations().size() == count;
-            });
+        .until(() -> {
+          calls.poll();
+          return list(phase).compensations().size() == count;
+        });
     await().until(() -> calls.underway().isEmpty());
   }
 
@@ -178,11 +176,10 @@ final class CompensationCallsTest {
     for (int attempts = 1; attempts <= 4; attempts++) {
       int wanted = attempts;
       await()
-          .until(
-              () -> {
-                calls.poll();
-                return called.size() == wanted && calls.underway().isEmpty();
-              });
+          .until(() -> {
+            calls.poll();
+            return called.size() == wanted && calls.underway().isEmpty();
+          });
       node.clock.stepMillis(10_000);
     }
     assertEquals(1, called.stream().distinct().count(), called::toString);
@@ -196,23 +193,20 @@ final class CompensationCallsTest {
     responses.add(429);
     undo("a", "payment");
     await()
-        .until(
-            () -> {
-              calls.poll();
-              return called.size() == 1 && calls.underway().isEmpty();
-            });
+        .until(() -> {
+          calls.poll();
+          return called.size() == 1 && calls.underway().isEmpty();
+        });
     long pause =
-        state.read(
-            view -> {
-              long[] found = new long[1];
-              view.table(CompensationRecord.TABLE)
-                  .scanAll(
-                      (key, record) -> {
-                        found[0] = record.schedule().dueMillis() - record.changedMillis();
-                        return false;
-                      });
-              return found[0];
-            });
+        state.read(view -> {
+          long[] found = new long[1];
+          view.table(CompensationRecord.TABLE)
+              .scanAll((key, record) -> {
+                found[0] = record.schedule().dueMillis() - record.changedMillis();
+                return false;
+              });
+          return found[0];
+        });
     assertTrue(pause >= 120_000 && pause < 150_000, "pause " + pause);
   }
 
@@ -246,11 +240,10 @@ final class CompensationCallsTest {
     node.clock.stepMillis(1_000); // So that it comes last.
     undo("a", "payment");
     await()
-        .until(
-            () -> {
-              calls.poll();
-              return stepsCalled().equals(List.of("payment"));
-            });
+        .until(() -> {
+          calls.poll();
+          return stepsCalled().equals(List.of("payment"));
+        });
     slowResponse.countDown();
   }
 

@@ -227,24 +227,22 @@ final class DocumentServiceTest {
         node.put("invoices", PLAIN.withTemplate("{seq}", Reset.NONE, "UTC"));
     List<ImportRow> rows =
         LongStream.rangeClosed(1, PageCollector.SCANNED_MAX + 1)
-            .mapToObj(
-                value ->
-                    new ImportRow(
-                        new ForeignValue(
-                            PeriodLabel.NONE, TimeWindow.EMPTY, value, DocumentDetails.NONE),
-                        0,
-                        "r" + value,
-                        "",
-                        ImportRow.State.UNSTATED,
-                        ""))
+            .mapToObj(value ->
+                new ImportRow(
+                    new ForeignValue(
+                        PeriodLabel.NONE, TimeWindow.EMPTY, value, DocumentDetails.NONE),
+                    0,
+                    "r" + value,
+                    "",
+                    ImportRow.State.UNSTATED,
+                    ""))
             .toList();
     rows.stream()
         .gather(Gatherers.windowFixed(RegisterCommand.Import.ROWS_MAX))
-        .forEach(
-            batch ->
-                apply(
-                    new RegisterCommand.Import(
-                        NAME, namespace.generation(), batch, false, IssueScope.UNSTATED, false)));
+        .forEach(batch ->
+            apply(
+                new RegisterCommand.Import(
+                    NAME, namespace.generation(), batch, false, IssueScope.UNSTATED, false)));
     Document last = granted(() -> service.cancel(CONTEXT, NAME, "r" + rows.size(), ""));
     Filter cancelled = new Filter(null, null, State.CANCELLED, null, null, false);
     Page first = page(cancelled, 10, Optional.empty());
@@ -344,16 +342,13 @@ final class DocumentServiceTest {
     assertEquals(Code.REF_NOT_FOUND, refused(() -> service.cancel(CONTEXT, NAME, "x", "")));
     assertEquals(
         Code.WRONG_KIND,
-        refused(
-            () ->
-                service.list(
-                    CONTEXT, NAME, new Filter("2026", null, null, null, null, false), 1, none)));
+        refused(() ->
+            service.list(
+                CONTEXT, NAME, new Filter("2026", null, null, null, null, false), 1, none)));
     assertEquals(
         Code.SERIES_INVALID,
-        refused(
-            () ->
-                service.list(
-                    CONTEXT, NAME, new Filter(null, "A", null, null, null, false), 1, none)));
+        refused(() ->
+            service.list(CONTEXT, NAME, new Filter(null, "A", null, null, null, false), 1, none)));
     assertEquals(
         Code.PAGE_TOKEN_INVALID,
         refused(() -> service.list(CONTEXT, NAME, Filter.ALL, 1, Optional.of("x"))));

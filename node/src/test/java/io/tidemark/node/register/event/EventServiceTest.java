@@ -90,10 +90,9 @@ final class EventServiceTest {
   void aWaitingReaderReceivesTheNextEvent() {
     String last = all().getLast().id();
     CompletableFuture<Page> waiting =
-        later(
-            () ->
-                service.after(
-                    CONTEXT, Optional.of(last), EventFilter.ALL, ALL, Duration.ofSeconds(60)));
+        later(() ->
+            service.after(
+                CONTEXT, Optional.of(last), EventFilter.ALL, ALL, Duration.ofSeconds(60)));
     node.put("receipts", SequenceRule.DEFAULT);
     Page page = get(waiting);
     assertTrue(page.events().getFirst().line().contains("\"object\":\"receipts\""));
@@ -123,9 +122,8 @@ final class EventServiceTest {
     RequestContext elsewhere = new RequestContext(new TenantId("other"), "shop", "r-2");
     assertEquals(
         List.of(),
-        granted(
-                () ->
-                    service.after(elsewhere, Optional.empty(), EventFilter.ALL, ALL, Duration.ZERO))
+        granted(() ->
+                service.after(elsewhere, Optional.empty(), EventFilter.ALL, ALL, Duration.ZERO))
             .events());
   }
 
@@ -167,10 +165,9 @@ final class EventServiceTest {
     String name = node.log.store().read(v -> PersonRecord.nameOf(v.cluster(), ann.principal()));
     assertEquals(
         Problem.Code.PERSON_NOT_FOUND, problemOf(() -> service.erase(CONTEXT, name)).code());
-    granted(
-        () ->
-            new ClientCommands(node.proposer, node.leaderTracker)
-                .proposeWithoutRetry(ann, new EventCommand.RecordBackup(), Outcome.class));
+    granted(() ->
+        new ClientCommands(node.proposer, node.leaderTracker)
+            .proposeWithoutRetry(ann, new EventCommand.RecordBackup(), Outcome.class));
     assertEquals(ann.principal(), granted(() -> service.person(Caller.ANYONE, name)));
     service.erase(CONTEXT, name);
     assertEquals(
@@ -182,20 +179,18 @@ final class EventServiceTest {
     BackupRecorder recorder =
         new BackupRecorder(new ClientCommands(node.proposer, node.leaderTracker), () -> 0);
     int before = all().size();
-    granted(
-        () -> {
-          recorder.downloading(CONTEXT, false);
-          recorder.downloading(CONTEXT, false);
-          return true;
-        });
+    granted(() -> {
+      recorder.downloading(CONTEXT, false);
+      recorder.downloading(CONTEXT, false);
+      return true;
+    });
     assertEquals(before + 1, all().size());
     assertTrue(all().getLast().line().contains("backup.taken"));
 
-    granted(
-        () -> {
-          recorder.downloading(CONTEXT, true);
-          return true;
-        });
+    granted(() -> {
+      recorder.downloading(CONTEXT, true);
+      return true;
+    });
     assertEquals(before + 2, all().size());
     assertTrue(all().getLast().line().contains("\"format\":\"plaintext\""));
   }
@@ -221,34 +216,32 @@ final class EventServiceTest {
   private long append(int count) {
     return node.log
         .store()
-        .write(
-            tables -> {
-              EventHead head = EventHead.of(tables);
-              for (int i = 0; i < count; i++) {
-                long number = head.next() + i;
-                String line =
-                    new EventText()
-                        .put("id", EventChain.id(FakeLog.CLUSTER_ID, number))
-                        .put("object", i)
-                        .toString();
-                tables
-                    .table(EventRecord.TABLE)
-                    .put(
-                        number, new EventRecord(TenantId.DEFAULT, head.timeMillis() + 1 + i, line));
-              }
-              tables
-                  .table(EventHead.TABLE)
-                  .put(
-                      OneRow.KEY,
-                      new EventHead(
-                          head.next() + count,
-                          head.hash(),
-                          head.first(),
-                          head.firstMillis(),
-                          head.characters(),
-                          head.timeMillis() + count));
-              return head.timeMillis() + 1;
-            });
+        .write(tables -> {
+          EventHead head = EventHead.of(tables);
+          for (int i = 0; i < count; i++) {
+            long number = head.next() + i;
+            String line =
+                new EventText()
+                    .put("id", EventChain.id(FakeLog.CLUSTER_ID, number))
+                    .put("object", i)
+                    .toString();
+            tables
+                .table(EventRecord.TABLE)
+                .put(number, new EventRecord(TenantId.DEFAULT, head.timeMillis() + 1 + i, line));
+          }
+          tables
+              .table(EventHead.TABLE)
+              .put(
+                  OneRow.KEY,
+                  new EventHead(
+                      head.next() + count,
+                      head.hash(),
+                      head.first(),
+                      head.firstMillis(),
+                      head.characters(),
+                      head.timeMillis() + count));
+          return head.timeMillis() + 1;
+        });
   }
 
   @Test
@@ -304,9 +297,8 @@ final class EventServiceTest {
     assertEquals(1, found.size());
     assertEquals(
         found,
-        granted(
-                () ->
-                    service.after(CONTEXT, Optional.of(oldest.last()), middle, ALL, Duration.ZERO))
+        granted(() ->
+                service.after(CONTEXT, Optional.of(oldest.last()), middle, ALL, Duration.ZERO))
             .events());
 
     Instant time = start.plusMillis(EventService.SCANNED_MAX + 50);
@@ -345,10 +337,8 @@ final class EventServiceTest {
     for (String text : List.of("", "17", FakeLog.CLUSTER_ID, FakeLog.CLUSTER_ID + "-x")) {
       assertEquals(
           Problem.Code.PAGE_TOKEN_INVALID,
-          problemOf(
-                  () ->
-                      service.after(
-                          CONTEXT, Optional.of(text), EventFilter.ALL, ALL, Duration.ZERO))
+          problemOf(() ->
+                  service.after(CONTEXT, Optional.of(text), EventFilter.ALL, ALL, Duration.ZERO))
               .code());
     }
   }

@@ -71,14 +71,9 @@ class ImportServiceTest {
   private Read send(boolean dryRun, Row... rows) {
     Imported result =
         get(
-            later(
-                () ->
-                    service.importDocuments(
-                        RequestContext.ofNode(),
-                        NAME,
-                        List.of(rows),
-                        dryRun,
-                        ImportService.Mode.ADD)));
+            later(() ->
+                service.importDocuments(
+                    RequestContext.ofNode(), NAME, List.of(rows), dryRun, ImportService.Mode.ADD)));
     return new Read(result.imported(), result.places());
   }
 
@@ -118,19 +113,13 @@ class ImportServiceTest {
             List.of()));
     node.log
         .store()
-        .writeOnly(
-            tables -> {
-              ClusterRecord running = tables.cluster();
-              new Restoration(
-                      "restored",
-                      0,
-                      0,
-                      new Cutoff(node.clock.millis(), 0),
-                      null,
-                      NamespaceBounds.NONE)
-                  .applyTo(tables);
-              tables.putCluster(running); // So that the node stays registered.
-            });
+        .writeOnly(tables -> {
+          ClusterRecord running = tables.cluster();
+          new Restoration(
+                  "restored", 0, 0, new Cutoff(node.clock.millis(), 0), null, NamespaceBounds.NONE)
+              .applyTo(tables);
+          tables.putCluster(running); // So that the node stays registered.
+        });
     Row row = new Row("7", "", "", ImportRow.State.UNSTATED, "t1", "", "", null);
     Grants grants =
         new Grants(List.of(new Grant(Role.ADMIN, List.of(new NamePattern(NAME.value())))));
@@ -141,10 +130,8 @@ class ImportServiceTest {
             "r-1");
 
     Problem refusal =
-        problemOf(
-            () ->
-                service.importDocuments(
-                    restricted, NAME, List.of(row), false, ImportService.Mode.ADD));
+        problemOf(() ->
+            service.importDocuments(restricted, NAME, List.of(row), false, ImportService.Mode.ADD));
 
     assertEquals(Problem.Code.NOT_ALLOWED, refusal.code());
     assertEquals(imported(1, new Place("7", "", 7)), send(false, row));

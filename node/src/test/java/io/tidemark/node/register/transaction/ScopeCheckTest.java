@@ -78,12 +78,11 @@ final class ScopeCheckTest {
 
   private TransactionStatus open() {
     Item item = new Item(new NamespaceName("invoices"), 1, false);
-    return granted(
-        () ->
-            transactions.reserve(
-                OWNER,
-                new OpenRequest(
-                    new Name.Given("a"), List.of(item), "", Duration.ofMinutes(1), List.of())));
+    return granted(() ->
+        transactions.reserve(
+            OWNER,
+            new OpenRequest(
+                new Name.Given("a"), List.of(item), "", Duration.ofMinutes(1), List.of())));
   }
 
   @Test
@@ -115,14 +114,13 @@ final class ScopeCheckTest {
     NamespaceName name = new NamespaceName("shop");
     node.log
         .store()
-        .writeOnly(
-            tables ->
-                tables
-                    .table(DestinationRecord.TABLE)
-                    .put(
-                        new NamespaceKey(TenantId.DEFAULT, name),
-                        new DestinationRecord(
-                            "https://a.example/", WebhookSecret.of(new byte[24]), null, 0, 0)));
+        .writeOnly(tables ->
+            tables
+                .table(DestinationRecord.TABLE)
+                .put(
+                    new NamespaceKey(TenantId.DEFAULT, name),
+                    new DestinationRecord(
+                        "https://a.example/", WebhookSecret.of(new byte[24]), null, 0, 0)));
     open();
     String id =
         granted(() -> compensations.register(INVOICES, "a", CALL, TransactionAttempts.NONE)).id();

@@ -164,17 +164,16 @@ final class TransactionQueryTest {
   private Store filled(@Nullable DataKey dataKey) {
     Store store = HybridStore.openEmpty(directory.resolve("s" + stores.size()), 1 << 26, dataKey);
     stores.add(store);
-    store.writeOnly(
-        tables -> {
-          ReplicatedState.begin(tables, "4d0c1f5e-8d7b-4e2a-9c3f-0123456789ab");
-          for (TenantId tenant : List.of(new TenantId("a"), TenantId.DEFAULT, new TenantId("z"))) {
-            for (int i = 0; i < COUNT; i++) {
-              TransactionRecord row = open(idOf(i), i % 2 == 0 ? VISIBLE : new NamespaceName("x"));
-              tables.table(TransactionRecord.TABLE).put(new TransactionKey(tenant, row.id()), row);
-              tables.table(TransactionDeadline.TABLE).put(row.deadline(tenant), OneRow.KEY);
-            }
-          }
-        });
+    store.writeOnly(tables -> {
+      ReplicatedState.begin(tables, "4d0c1f5e-8d7b-4e2a-9c3f-0123456789ab");
+      for (TenantId tenant : List.of(new TenantId("a"), TenantId.DEFAULT, new TenantId("z"))) {
+        for (int i = 0; i < COUNT; i++) {
+          TransactionRecord row = open(idOf(i), i % 2 == 0 ? VISIBLE : new NamespaceName("x"));
+          tables.table(TransactionRecord.TABLE).put(new TransactionKey(tenant, row.id()), row);
+          tables.table(TransactionDeadline.TABLE).put(row.deadline(tenant), OneRow.KEY);
+        }
+      }
+    });
     return store;
   }
 

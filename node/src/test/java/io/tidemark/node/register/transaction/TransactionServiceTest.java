@@ -116,10 +116,9 @@ final class TransactionServiceTest {
   }
 
   private Report report() {
-    return granted(
-        () ->
-            gaps.report(
-                CONTEXT, INVOICES, new GapSelection(null, null, null, null), 10, Optional.empty()));
+    return granted(() ->
+        gaps.report(
+            CONTEXT, INVOICES, new GapSelection(null, null, null, null), 10, Optional.empty()));
   }
 
   @Test
@@ -172,28 +171,26 @@ final class TransactionServiceTest {
   @Test
   void aLaggingNodeFormatsNumbersWithTheRuleThatTheyWereIssuedUnder() {
     AtomicBoolean caughtUp = new AtomicBoolean();
-    node.log.reads(
-        () -> {
-          caughtUp.set(true);
-          return new ReadPoint.Reached(new LogPosition(1, 1));
-        });
+    node.log.reads(() -> {
+      caughtUp.set(true);
+      return new ReadPoint.Reached(new LogPosition(1, 1));
+    });
     List<String> ids =
-        state.read(
-            before -> {
-              node.put("invoices", RULE.withTemplate("R{date:yyyy}-{seq:4}", Reset.YEARLY, "UTC"));
-              StateReader behind =
-                  new StateReader() {
-                    @Override
-                    public <R> R read(Function<? super View, R> query) {
-                      return caughtUp.get() ? state.read(query) : query.apply(before);
-                    }
-                  };
-              OpenRequest opening = opening(new Name.Given("a"), true);
-              return granted(() -> serviceThatReads(behind).reserve(CONTEXT, opening))
-                  .numbers()
-                  .getFirst()
-                  .ids();
-            });
+        state.read(before -> {
+          node.put("invoices", RULE.withTemplate("R{date:yyyy}-{seq:4}", Reset.YEARLY, "UTC"));
+          StateReader behind =
+              new StateReader() {
+                @Override
+                public <R> R read(Function<? super View, R> query) {
+                  return caughtUp.get() ? state.read(query) : query.apply(before);
+                }
+              };
+          OpenRequest opening = opening(new Name.Given("a"), true);
+          return granted(() -> serviceThatReads(behind).reserve(CONTEXT, opening))
+              .numbers()
+              .getFirst()
+              .ids();
+        });
     assertEquals(List.of("R2026-0001"), ids);
   }
 
@@ -222,10 +219,8 @@ final class TransactionServiceTest {
     reserve("b", true);
     committed("b");
     assertFalse(report().complete());
-    granted(
-        () ->
-            service.voidTransaction(
-                CONTEXT, "a", "the card was declined", TransactionAttempts.NONE));
+    granted(() ->
+        service.voidTransaction(CONTEXT, "a", "the card was declined", TransactionAttempts.NONE));
     Report report = report();
     assertEquals(Optional.of("2026"), report.period());
     assertEquals(1, report.issued());
@@ -260,13 +255,12 @@ final class TransactionServiceTest {
         code(() -> service.commit(CONTEXT, "never", false, TransactionAttempts.NONE)));
     assertEquals(
         Problem.Code.TRANSACTION_FORGOTTEN,
-        code(
-            () ->
-                service.commit(
-                    CONTEXT,
-                    "tx_%012x%016x".formatted(1_700_000_000_000L, 7),
-                    false,
-                    TransactionAttempts.NONE)));
+        code(() ->
+            service.commit(
+                CONTEXT,
+                "tx_%012x%016x".formatted(1_700_000_000_000L, 7),
+                false,
+                TransactionAttempts.NONE)));
     assertEquals(
         TransactionState.VOIDED,
         granted(() -> service.voidTransaction(CONTEXT, "never", "", TransactionAttempts.NONE))
@@ -309,13 +303,12 @@ final class TransactionServiceTest {
 
   @Test
   void aVoidBeforeTheOpeningBindsOtherCallers() {
-    granted(
-        () ->
-            service.voidTransaction(
-                new RequestContext(TenantId.DEFAULT, "support", "r-2"),
-                "a",
-                "",
-                TransactionAttempts.NONE));
+    granted(() ->
+        service.voidTransaction(
+            new RequestContext(TenantId.DEFAULT, "support", "r-2"),
+            "a",
+            "",
+            TransactionAttempts.NONE));
     assertEquals(
         Problem.Code.TRANSACTION_ENDED,
         code(() -> service.reserve(CONTEXT, opening(new Name.Given("a"), false))));

@@ -129,11 +129,10 @@ final class RunningRequestTest {
   void aCostlyChangeIsDroppedAfterAWaitOnlyBeforeItBegins() {
     Consumer<RunningRequest> leaveWhileWaiting =
         request ->
-            request.waitFor(
-                () -> {
-                  left.set(true);
-                  return nanos.addAndGet(Duration.ofMinutes(1).toNanos());
-                });
+            request.waitFor(() -> {
+              left.set(true);
+              return nanos.addAndGet(Duration.ofMinutes(1).toNanos());
+            });
 
     assertEquals(ABANDONED, costly(Work.CHANGE, "shop", leaveWhileWaiting));
     Consumer<RunningRequest> change =

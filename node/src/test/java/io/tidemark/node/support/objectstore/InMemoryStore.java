@@ -68,20 +68,18 @@ public final class InMemoryStore implements ObjectStore, ArchiveLocation {
 
   /** Fails every operation until {@link #heal}. */
   public void goDown() {
-    before(
-        (_, _) -> {
-          throw new IOException("the store is down");
-        });
+    before((_, _) -> {
+      throw new IOException("the store is down");
+    });
   }
 
   /** Lets every put replace its object until {@link #heal}. */
   public void ignoreConditions() {
-    before(
-        (operation, key) -> {
-          if (operation == Operation.PUT) {
-            objects.remove(key);
-          }
-        });
+    before((operation, key) -> {
+      if (operation == Operation.PUT) {
+        objects.remove(key);
+      }
+    });
   }
 
   public void heal() {
@@ -136,10 +134,9 @@ public final class InMemoryStore implements ObjectStore, ArchiveLocation {
         objects.tailMap(afterKey, false).entrySet().stream()
             .filter(each -> each.getKey().startsWith(folder))
             .limit(limit)
-            .map(
-                each ->
-                    new StoredObject(
-                        each.getKey(), each.getValue().bytes().length, each.getValue().modified()))
+            .map(each ->
+                new StoredObject(
+                    each.getKey(), each.getValue().bytes().length, each.getValue().modified()))
             .toList();
     after.run(Operation.LIST, folder);
     return page;

@@ -79,11 +79,10 @@ abstract class ObjectStoreConformance {
         for (byte writer = 0; writer < start.getParties(); writer++) {
           ObjectStore client = writer % 2 == 0 ? store : other;
           byte[] bytes = {writer};
-          puts.add(
-              () -> {
-                start.await();
-                return client.putIfAbsent(key, bytes);
-              });
+          puts.add(() -> {
+            start.await();
+            return client.putIfAbsent(key, bytes);
+          });
         }
         List<Boolean> created = new ArrayList<>();
         for (Future<Boolean> put : threads.invokeAll(puts)) {

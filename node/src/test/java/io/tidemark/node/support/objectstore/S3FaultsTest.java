@@ -193,14 +193,13 @@ final class S3FaultsTest {
   }
 
   private void breakOffAfterOneByte() {
-    script.add(
-        exchange -> {
-          exchange.getResponseHeaders().add("ETag", "tag");
-          exchange.sendResponseHeaders(200, FIRST.length);
-          exchange.getResponseBody().write(FIRST[0]);
-          exchange.getResponseBody().flush();
-          throw new IOException("closes the connection");
-        });
+    script.add(exchange -> {
+      exchange.getResponseHeaders().add("ETag", "tag");
+      exchange.sendResponseHeaders(200, FIRST.length);
+      exchange.getResponseBody().write(FIRST[0]);
+      exchange.getResponseBody().flush();
+      throw new IOException("closes the connection");
+    });
   }
 
   private String lastHeader(String name) {

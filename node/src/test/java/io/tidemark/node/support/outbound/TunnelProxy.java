@@ -28,13 +28,12 @@ public final class TunnelProxy implements AutoCloseable {
 
   public TunnelProxy(int targetPort) throws IOException {
     this.targetPort = targetPort;
-    inBackground(
-        () -> {
-          while (!listener.isClosed()) {
-            Socket client = listener.accept();
-            inBackground(() -> serve(client));
-          }
-        });
+    inBackground(() -> {
+      while (!listener.isClosed()) {
+        Socket client = listener.accept();
+        inBackground(() -> serve(client));
+      }
+    });
   }
 
   /** Returns the URL with the login. */
@@ -90,13 +89,12 @@ public final class TunnelProxy implements AutoCloseable {
   }
 
   private static void inBackground(SocketWork work) {
-    Thread.startVirtualThread(
-        () -> {
-          try {
-            work.run();
-          } catch (IOException _) {
-            // One side has closed its socket.
-          }
-        });
+    Thread.startVirtualThread(() -> {
+      try {
+        work.run();
+      } catch (IOException _) {
+        // One side has closed its socket.
+      }
+    });
   }
 }

@@ -54,15 +54,14 @@ final class ProfileCredentials implements AwsCredentialsProvider {
             .getValue()
             .get()
             .profile(name)
-            .filter(
-                profile ->
-                    isSso(profile)
-                        || hasAny(
-                            profile,
-                            "role_arn",
-                            "credential_process",
-                            "aws_access_key_id",
-                            "login_session"))
+            .filter(profile ->
+                isSso(profile)
+                    || hasAny(
+                        profile,
+                        "role_arn",
+                        "credential_process",
+                        "aws_access_key_id",
+                        "login_session"))
             .isPresent();
   }
 
@@ -144,11 +143,10 @@ final class ProfileCredentials implements AwsCredentialsProvider {
     Optional<String> session = profile.property("sso_session");
     Profile portal =
         session
-            .map(
-                named ->
-                    file.getSection("sso-session", named)
-                        .orElseThrow(
-                            () -> new IllegalArgumentException("there is no sso-session " + named)))
+            .map(named ->
+                file.getSection("sso-session", named)
+                    .orElseThrow(
+                        () -> new IllegalArgumentException("there is no sso-session " + named)))
             .orElse(profile);
     return services.ssoRole(
         session.orElseGet(() -> required(profile, "sso_start_url")),

@@ -71,10 +71,8 @@ public final class S3Connector implements Bucket.Connector {
         // Many servers reject the default trailing checksums. Writes carry Content-MD5 instead.
         .requestChecksumCalculation(RequestChecksumCalculation.WHEN_REQUIRED)
         .responseChecksumValidation(ResponseChecksumValidation.WHEN_REQUIRED)
-        .serviceConfiguration(
-            s3 ->
-                s3.chunkedEncodingEnabled(false)
-                    .expectContinueThresholdInBytes(EAGER_BODY_BYTES_MAX))
+        .serviceConfiguration(s3 ->
+            s3.chunkedEncodingEnabled(false).expectContinueThresholdInBytes(EAGER_BODY_BYTES_MAX))
         .overrideConfiguration(
             client.overrideConfiguration().toBuilder()
                 .addExecutionInterceptor(new DisconnectAfter412())

@@ -73,13 +73,12 @@ final class TokenServices {
     SsoCredentialsProvider.Builder provider = SsoCredentialsProvider.builder();
     return provider
         .ssoClient(transport.configure(SsoClient.builder(), Region.of(region), anonymous).build())
-        .refreshRequest(
-            () ->
-                GetRoleCredentialsRequest.builder()
-                    .accountId(account)
-                    .roleName(role)
-                    .accessToken(ssoToken(tokens))
-                    .build())
+        .refreshRequest(() ->
+            GetRoleCredentialsRequest.builder()
+                .accountId(account)
+                .roleName(role)
+                .accessToken(ssoToken(tokens))
+                .build())
         .build();
   }
 

@@ -180,12 +180,11 @@ final class ArchiveRestoreTest {
   @Test
   void anIdleClusterIsNotFenced() throws IOException {
     long heartbeatMillis = archive.millis() + 10_000;
-    store.before(
-        (_, _) -> {
-          if (archive.millis() >= heartbeatMillis) {
-            archive.writeSegment();
-          }
-        });
+    store.before((_, _) -> {
+      if (archive.millis() >= heartbeatMillis) {
+        archive.writeSegment();
+      }
+    });
     assertRefused(RestoreRefusedException.class, "--fence-live");
   }
 
@@ -203,13 +202,12 @@ final class ArchiveRestoreTest {
 
   @Test
   void whatALiveClusterArchivesDuringTheReplayIsCheckedBeforeTheFence() {
-    store.after(
-        (_, key) -> {
-          if (key.equals(firstBase.key())) {
-            archive.changeKey(MasterKey.generate());
-            archive.grow();
-          }
-        });
+    store.after((_, key) -> {
+      if (key.equals(firstBase.key())) {
+        archive.changeKey(MasterKey.generate());
+        archive.grow();
+      }
+    });
     assertThrows(MissingKeyException.class, () -> restore.restore(file, Set.of(Flag.FENCE_LIVE)));
     assertFalse(restore.mayHaveFenced());
   }
@@ -226,23 +224,21 @@ final class ArchiveRestoreTest {
   @Test
   void lostResponsesAreRetried() throws IOException {
     Set<String> seen = ConcurrentHashMap.newKeySet();
-    store.after(
-        (operation, key) -> {
-          if (seen.add(operation + key)) {
-            throw new IOException("lost");
-          }
-        });
+    store.after((operation, key) -> {
+      if (seen.add(operation + key)) {
+        throw new IOException("lost");
+      }
+    });
     assertEquals(4, assertRestoresExactly().fence());
   }
 
   @Test
   void aFailureAfterTheFenceIsReportedAndCanBeRepeated() throws IOException {
-    store.after(
-        (operation, key) -> {
-          if (operation == Operation.PUT && key.startsWith(ArchiveKeys.SEGMENTS)) {
-            store.goDown();
-          }
-        });
+    store.after((operation, key) -> {
+      if (operation == Operation.PUT && key.startsWith(ArchiveKeys.SEGMENTS)) {
+        store.goDown();
+      }
+    });
     assertThrows(IOException.class, () -> restore.restore(file, Set.of()));
     assertTrue(restore.mayHaveFenced());
     assertEquals(List.of(), DurableFiles.list(out));
@@ -252,12 +248,11 @@ final class ArchiveRestoreTest {
 
   @Test
   void noFileIsWrittenIfTheArchiveContinuesAfterTheFence() {
-    store.after(
-        (operation, key) -> {
-          if (operation == Operation.PUT && key.startsWith(ArchiveKeys.SEGMENTS)) {
-            store.overwrite(ArchiveKeys.segment(5), new byte[200]);
-          }
-        });
+    store.after((operation, key) -> {
+      if (operation == Operation.PUT && key.startsWith(ArchiveKeys.SEGMENTS)) {
+        store.overwrite(ArchiveKeys.segment(5), new byte[200]);
+      }
+    });
     assertThrows(
         RestoreRefusedException.class, () -> restore.restore(file, Set.of(Flag.FENCE_LIVE)));
     assertFalse(Files.exists(file));
@@ -361,17 +356,16 @@ final class ArchiveRestoreTest {
     keys.add(MasterKey.generate());
     archive.changeKey(keys.getFirst());
     archive.grow();
-    store.before(
-        (operation, key) -> {
-          if (operation == Operation.PUT && key.startsWith(ArchiveKeys.SEGMENTS)) {
-            try (Stream<Path> files = Files.walk(out)) {
-              for (Path each : files.filter(Files::isRegularFile).toList()) {
-                String content = Files.readString(each, StandardCharsets.ISO_8859_1);
-                assertFalse(content.contains("order-"), each::toString);
-              }
-            }
+    store.before((operation, key) -> {
+      if (operation == Operation.PUT && key.startsWith(ArchiveKeys.SEGMENTS)) {
+        try (Stream<Path> files = Files.walk(out)) {
+          for (Path each : files.filter(Files::isRegularFile).toList()) {
+            String content = Files.readString(each, StandardCharsets.ISO_8859_1);
+            assertFalse(content.contains("order-"), each::toString);
           }
-        });
+        }
+      }
+    });
     assertRestoresExactly();
   }
 
@@ -395,14 +389,13 @@ final class ArchiveRestoreTest {
   /** Lets the cluster take the number that the restore is about to fence. */
   private void growBeforePuts(int count) {
     AtomicInteger left = new AtomicInteger(count);
-    store.before(
-        (operation, key) -> {
-          if (operation == Operation.PUT
-              && key.startsWith(ArchiveKeys.SEGMENTS)
-              && left.getAndDecrement() > 0) {
-            archive.grow();
-          }
-        });
+    store.before((operation, key) -> {
+      if (operation == Operation.PUT
+          && key.startsWith(ArchiveKeys.SEGMENTS)
+          && left.getAndDecrement() > 0) {
+        archive.grow();
+      }
+    });
   }
 
   private void corrupt(String key) throws IOException {

@@ -42,24 +42,22 @@ final class FencingTest {
 
   @Test
   void aFenceThatCanBeOverwrittenIsRefusedAlsoOnARetry() {
-    store.before(
-        (operation, key) -> {
-          if (operation == Operation.PUT && key.startsWith(ArchiveKeys.SEGMENTS)) {
-            store.delete(key);
-          }
-        });
+    store.before((operation, key) -> {
+      if (operation == Operation.PUT && key.startsWith(ArchiveKeys.SEGMENTS)) {
+        store.delete(key);
+      }
+    });
     assertRefused();
     assertRefused();
   }
 
   @Test
   void aRestoreNeedsNoPermissionToDelete() throws IOException {
-    store.before(
-        (operation, _) -> {
-          if (operation == Operation.DELETE) {
-            throw new IOException("denied");
-          }
-        });
+    store.before((operation, _) -> {
+      if (operation == Operation.DELETE) {
+        throw new IOException("denied");
+      }
+    });
     assertEquals(2, restore.restore(file, Set.of()).fence());
   }
 

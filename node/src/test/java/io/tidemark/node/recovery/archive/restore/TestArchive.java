@@ -89,12 +89,11 @@ final class TestArchive implements RestoreClock {
 
   TestArchive(Path directory) {
     this.directory = directory;
-    state.writeOnly(
-        tables -> {
-          ReplicatedState.begin(tables, CLUSTER_ID);
-          ReplicatedState.changeMembers(
-              tables, new LogPosition(1, 0), Membership.ofVoters(Set.of(NODE)));
-        });
+    state.writeOnly(tables -> {
+      ReplicatedState.begin(tables, CLUSTER_ID);
+      ReplicatedState.changeMembers(
+          tables, new LogPosition(1, 0), Membership.ofVoters(Set.of(NODE)));
+    });
     Outcome registered =
         apply(new IncarnationCommand.RegisterIncarnation("p", SECRET, FeatureLevel.LATEST));
     incarnation = ((IncarnationOutcome.IncarnationRegistered) registered).number();
