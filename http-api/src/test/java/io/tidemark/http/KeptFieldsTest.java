@@ -121,17 +121,6 @@ final class KeptFieldsTest extends RegisterServer {
   }
 
   @Test
-  void anotherLayoutKeepsTheWorkersIfTheyFit() throws Exception {
-    String snowflake = "'kind':'snowflake'";
-    ok(put(NAMESPACE, snowflake, "'workers':'512-1023'"));
-
-    Reply corrected = put(NAMESPACE, snowflake, "'layout':{'preset':'twitter'}");
-    assertKept("[workers]", corrected);
-    assertEquals("512-1023", corrected.json().path("workers").asString());
-    assertKept("[]", put(NAMESPACE, snowflake, "'layout':{'worker_bits':8}"));
-  }
-
-  @Test
   void aConflictWithAKeptFieldNamesItAndChangesNothing() throws Exception {
     ok(put(NAMESPACE, "'kind':'sequence','max':'10'"));
 

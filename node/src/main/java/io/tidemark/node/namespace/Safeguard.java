@@ -6,7 +6,6 @@ import io.tidemark.core.namespace.Numbering;
 import io.tidemark.core.namespace.SequenceMode;
 import io.tidemark.core.namespace.SequenceRule;
 import io.tidemark.core.namespace.SnowflakeRule;
-import io.tidemark.core.value.WorkerRange;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
@@ -34,10 +33,9 @@ public enum Safeguard {
       return rule.withClosing(stored.closing());
     }
     if (this == WORKERS) {
-      return stored.form() instanceof Form.LaidOut(SnowflakeRule former)
-              && rule.form() instanceof Form.LaidOut(SnowflakeRule layout)
-              && fits(former.workers(), layout)
-          ? with(rule, null, new Form.LaidOut(layout.withWorkers(former.workers())))
+      return stored.form().frozenPart().equals(rule.form().frozenPart())
+              && stored.form() instanceof Form.LaidOut(SnowflakeRule layout)
+          ? with(rule, null, new Form.LaidOut(layout))
           : rule;
     }
     SequenceRule from = stored.sequence();
@@ -62,10 +60,6 @@ public enum Safeguard {
             rule.numbering().sharedCounter(),
             (keepsSeries ? stored : rule).numbering().allowedSeries(),
             (this == MAX_LENGTH ? stored : rule).numbering().maxLength()));
-  }
-
-  private static boolean fits(@Nullable WorkerRange workers, SnowflakeRule layout) {
-    return workers != null && workers.fault(layout.workerBits()).isEmpty();
   }
 
   private static NamespaceRule with(
