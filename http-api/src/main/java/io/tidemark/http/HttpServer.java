@@ -282,6 +282,8 @@ public final class HttpServer {
         entry(tls + "key-name", ServedCertificate.NAME),
         // RequestRunner holds the routes that take no file to the lower limit.
         entry("micronaut.server.max-request-size", ServerLimits.UPLOAD_BYTES_MAX),
+        // Higher, so that a body that is too large always fails on the limit above.
+        entry("micronaut.server.max-request-buffer-size", 2 * ServerLimits.UPLOAD_BYTES_MAX),
         entry("micronaut.server.idle-timeout", ServerLimits.IDLE_MILLIS_MAX + "ms"),
         entry(loops + "default.transport", TRANSPORTS),
         // The default is twice as many, and one committed entry would wake them all.

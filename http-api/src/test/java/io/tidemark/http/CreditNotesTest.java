@@ -191,7 +191,7 @@ final class CreditNotesTest extends RegisterServer {
     String route = "/v1/namespaces/credits/documents/cancel";
     String body = json("{'id':'CN-001'}");
 
-    assertEquals("null", ok(server.post(route, body, till)).path("ref").asString());
+    assertEquals("null", fields(ok(server.post(route, body, till)), "ref"));
     assertEquals("ann", ok(server.post(route, body, admin)).path("ref").asString());
   }
 

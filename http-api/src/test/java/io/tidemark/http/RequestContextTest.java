@@ -214,7 +214,7 @@ final class RequestContextTest extends SharedServer {
           GET  | namespaces/a/gaps      | ''                         | /issued                      | 1
           GET  | namespaces/a/documents | ''                         | /documents/0/ref             | r
           GET  | leases/a               | ''                         | /holder                      | h
-          GET  | events?object=a        | ''                         | /tenant                      | acme
+          GET  | events?object=a&limit=1 | ''                       | /tenant                      | acme
           GET  | transactions           | ''                         | /transactions/0/id           | t1
           GET  | transactions/t1        | ''                         | /state                       | open
           GET  | compensations          | ''                         | /compensations/0/transaction | t1

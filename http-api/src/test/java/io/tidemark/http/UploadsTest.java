@@ -169,7 +169,7 @@ final class UploadsTest extends SharedServer {
         upload("", "id,ref,transaction,issued_at,by\n1,a,t1\n2,a\n3,b,t2\n4,b,t3\n5\n6,b,t2");
 
     assertEquals(6, report.imported());
-    assertEquals(List.of("null", "a", "b", "null"), listed("ref").subList(0, 4));
+    assertEquals(List.of("", "a", "b", ""), listed("ref").subList(0, 4));
     assertTrue(report.warnings().stream().anyMatch(each -> each.contains("imported without it")));
   }
 

@@ -64,6 +64,6 @@ final class MemberListCommand implements Callable<Integer> {
             member.isUp() ? "up" : "down",
             member.lag() < 0 ? Columns.NOTHING : String.valueOf(member.lag()),
             member.raftAddress(),
-            member.httpAddress().equals("null") ? Columns.NOTHING : member.httpAddress()));
+            member.httpAddress().isEmpty() ? Columns.NOTHING : member.httpAddress()));
   }
 }

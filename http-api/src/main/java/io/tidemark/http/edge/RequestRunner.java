@@ -211,9 +211,10 @@ final class RequestRunner {
 
   private HttpResponse<?> authorizeAndRun(Exchange exchange, Handler handler) {
     try {
+      // First, because the namespace to authorize is decoded from the path.
+      TargetText.requireUtf8(exchange.request().getUri().toString());
       Exchange admitted = authentication.admit(exchange);
       exchange.request().setAttribute(ATTRIBUTE, admitted);
-      TargetText.requireUtf8(exchange.request().getUri().toString());
       return handler.handle(admitted);
     } catch (ProblemException e) {
       return responses.problem(exchange, e.problem());

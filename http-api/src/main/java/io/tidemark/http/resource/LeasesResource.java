@@ -121,21 +121,18 @@ final class LeasesResource {
   @Cost(Cost.Size.SMALL)
   @RequiresPermission(Permission.ISSUE)
   @RequestBody(content = @Content(schema = @Schema(implementation = WorkerRequest.class)))
+  @Parameter(name = "holder", in = ParameterIn.PATH)
   @Errors(Code.WORKERS_EXHAUSTED)
   WorkerNumber leaseWorkerNumber(
-      Exchange exchange,
-      @PathVariable String name,
-      @PathVariable String holder,
-      @Parameter(hidden = true) @Body byte[] body) {
+      Exchange exchange, @PathVariable String name, @Parameter(hidden = true) @Body byte[] body) {
     // Micronaut decodes a plus in the holder as a space, as in form data.
     String path = exchange.request().getUri().getPath();
-    String exactHolder =
-        path.substring(path.indexOf(OF_POOL, POOLS.length() + 1) + OF_POOL.length());
+    String holder = path.substring(path.indexOf(OF_POOL, POOLS.length() + 1) + OF_POOL.length());
     // Bound here, so that an invalid holder is reported together with the errors of the body.
     JsonFields fields = Requests.fields(body);
     boolean allowsAll = fields.isNull("workers");
     WorkerRequest request = RecordBinder.bind(fields, WorkerRequest.class);
-    LeaseChecks.checkHolder(fields, exactHolder);
+    LeaseChecks.checkHolder(fields, holder);
     Requests.check(fields);
     NamespaceName pool = Requests.namespace(name);
     return WorkerNumber.of(
@@ -143,7 +140,7 @@ final class LeasesResource {
             .claimNumber(
                 exchange.context(),
                 pool,
-                exactHolder,
+                holder,
                 request.width(),
                 request.timeToLive(),
                 allowsAll ? WorkerRange.orAll(null, request.width()) : request.range()));
