@@ -23,6 +23,8 @@ import io.tidemark.core.command.ProposalId;
 import io.tidemark.core.incarnation.IncarnationRecord;
 import io.tidemark.core.line.LineRecord;
 import io.tidemark.core.line.RangeRecord;
+import io.tidemark.core.line.UseSamples;
+import io.tidemark.core.line.UseSamples.Sample;
 import io.tidemark.core.namespace.FormerRetention;
 import io.tidemark.core.namespace.NamespaceRecord;
 import io.tidemark.core.namespace.NamespaceRecord.PastUse;
@@ -61,6 +63,16 @@ public final class RecordEncoding {
 
   static final Codec<NamespaceRecord> NAMESPACE_RECORD = versioned(RecordEncoding::namespace);
 
+  private static final Codec<Sample> SAMPLE =
+      inline(f -> new Sample(f.number(Sample::millis), f.number(Sample::total)));
+
+  private static final Codec<UseSamples> USE_SAMPLES =
+      array(f ->
+          new UseSamples(
+              f.field(SAMPLE, UseSamples::older),
+              f.field(SAMPLE, UseSamples::newer),
+              f.number(UseSamples::latestMillis)));
+
   static final Codec<LineRecord> LINE_RECORD =
       versioned(f ->
           new LineRecord(
@@ -70,7 +82,8 @@ public final class RecordEncoding {
               f.number(LineRecord::raiseNonce),
               f.field(INCARNATION, LineRecord::raiseIncarnation),
               f.optional(WINDOW, LineRecord::period, TimeWindow.EMPTY),
-              f.optional(TEXT, LineRecord::lastDay, "")));
+              f.optional(TEXT, LineRecord::lastDay, ""),
+              f.optional(USE_SAMPLES, LineRecord::samples, UseSamples.NONE)));
 
   static final Codec<RangeRecord> RANGE_RECORD =
       versioned(f ->

@@ -22,6 +22,7 @@ import io.tidemark.core.line.RangeKey;
 import io.tidemark.core.line.ReservedRecord;
 import io.tidemark.core.line.SeriesKey;
 import io.tidemark.core.line.SeriesRecord;
+import io.tidemark.core.line.UseSamples;
 import io.tidemark.core.namespace.Closing;
 import io.tidemark.core.namespace.FormerRetention;
 import io.tidemark.core.namespace.NamespaceCommand;
@@ -316,7 +317,23 @@ final class RegisterSamples {
         new Extended<>(
             "with-last-day",
             TableEncoding.LINES,
-            new LineRecord(350, 3, 1, 8, Samples.INCARNATION, PERIOD, "2027-01-15")),
+            new LineRecord(
+                350, 3, 1, 8, Samples.INCARNATION, PERIOD, "2027-01-15", UseSamples.NONE)),
+        new Extended<>(
+            "with-samples",
+            TableEncoding.LINES,
+            new LineRecord(
+                350,
+                340,
+                1,
+                8,
+                Samples.INCARNATION,
+                TimeWindow.EMPTY,
+                "",
+                new UseSamples(
+                    new UseSamples.Sample(1_800_000_000_001L, 12),
+                    new UseSamples.Sample(1_800_000_300_002L, 200),
+                    1_800_000_400_003L))),
         new Extended<>(
             "cancelled",
             IdempotencyEncoding.REFS,

@@ -5,6 +5,7 @@ import io.tidemark.core.line.LineRecord;
 import io.tidemark.core.line.RangeHistory;
 import io.tidemark.core.line.RangeKey;
 import io.tidemark.core.line.RangeRecord;
+import io.tidemark.core.line.UseSamples;
 import io.tidemark.core.namespace.NamespaceRecord;
 import io.tidemark.core.namespace.SequenceRule;
 import io.tidemark.core.state.View;
@@ -16,9 +17,9 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The demand for a line's values, estimated from its recorded ranges and its latest documents. The
- * oldest of them only marks the start of the measurement. Values that were burned, skipped or
- * imported don't count.
+ * The demand for a line's values, estimated from its samples, or else its recorded ranges and its
+ * latest documents. The oldest of them only marks the start of the measurement. Values that were
+ * burned, skipped or imported don't count.
  */
 final class LineDemand {
 
@@ -27,6 +28,9 @@ final class LineDemand {
 
   /** The first values of a line follow each other too quickly to show a rate. */
   private static final long YOUNG_MILLIS = 10_000;
+
+  /** A busy line reserves about this much demand at once. */
+  private static final long BUSY_YOUNG_MILLIS = 1_000;
 
   /** How many numbers a gapless sequence's forecast is based on, unless more are recent. */
   private static final long FORECAST_NUMBERS = 256;
@@ -60,6 +64,10 @@ final class LineDemand {
     if (line == null) {
       return;
     }
+    if (!line.samples().equals(UseSamples.NONE)) {
+      measureSamples(line.samples(), line.reservedTotal());
+      return;
+    }
     long mark = line.highWaterMark();
     boolean hasSkips = (mark - rule.start()) / rule.step() > line.reservedTotal();
     LatestDocuments documents =
@@ -84,6 +92,13 @@ final class LineDemand {
       measureRanges(ranges, rule.step());
       addRequests(ranges, line, rule.step(), hasSkips, documents);
     }
+  }
+
+  private void measureSamples(UseSamples samples, long total) {
+    passedMillis = nowMillis - samples.older().millis();
+    taken = total - samples.older().total();
+    takenRecently = samples.takenAfter(nowMillis - RECENT_MILLIS, total);
+    shortestMillis = taken < FORECAST_NUMBERS ? YOUNG_MILLIS : BUSY_YOUNG_MILLIS;
   }
 
   private void measureDocuments(LatestDocuments documents, long countMax) {

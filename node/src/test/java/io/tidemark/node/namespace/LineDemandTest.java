@@ -159,6 +159,36 @@ final class LineDemandTest {
   }
 
   @Test
+  void aMonotonicLineHasARateAndKeepsItsForecastWhileIdle() {
+    node.setFeatureLevel(FeatureLevel.SAMPLED_LINES);
+    node.put("invoices", RANGES.withMode(SequenceMode.MONOTONIC));
+    assertNoDemand();
+    for (int i = 0; i < 100; i++) {
+      apply(reservation(4));
+      issue(1, 10);
+    }
+    assertRate(0.5);
+
+    pass(400);
+    assertEquals(0, status().perSecond());
+    assertEquals(0.25, forecastPerSecond(), 0.02);
+
+    for (int i = 0; i < 70; i++) {
+      apply(reservation(50));
+      pass(10);
+    }
+    assertRate(5);
+  }
+
+  @Test
+  void aQuietMonotonicLineHasAForecast() {
+    node.setFeatureLevel(FeatureLevel.SAMPLED_LINES);
+    node.put("invoices", RANGES.withMode(SequenceMode.MONOTONIC));
+    issue(20, 400);
+    assertEquals(1 / 400.0, forecastPerSecond(), 0.0002);
+  }
+
+  @Test
   void transactionsCount() {
     node.put("invoices", GAPLESS);
     TransactionService transactions =

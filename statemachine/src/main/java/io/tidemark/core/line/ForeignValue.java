@@ -135,7 +135,8 @@ public record ForeignValue(
             line.raiseNonce(),
             line.raiseIncarnation(),
             line.period(),
-            DetailRules.lastDay(rule, line, details));
+            DetailRules.lastDay(rule, line, details),
+            line.samples());
     if (value >= line.highWaterMark()) {
       DocumentDetails ofSpan =
           new DocumentDetails(

@@ -16,6 +16,7 @@ import io.tidemark.core.value.TimeWindow;
  * @param period when values may be reserved, as stated by the line's first proposer; {@link
  *     TimeWindow#EMPTY} for a line that never resets
  * @param lastDay the latest date of its documents while the rule is chronological; else empty
+ * @param samples its recent use, if it is {@code monotonic}
  */
 public record LineRecord(
     long highWaterMark,
@@ -24,7 +25,8 @@ public record LineRecord(
     long raiseNonce,
     IncarnationNumber raiseIncarnation,
     TimeWindow period,
-    String lastDay) {
+    String lastDay,
+    UseSamples samples) {
 
   /** Where these records are stored. */
   public static final TableId<LineKey, LineRecord> TABLE = new TableId<>("lines", 2);
@@ -37,22 +39,44 @@ public record LineRecord(
       long raiseNonce,
       IncarnationNumber raiseIncarnation,
       TimeWindow period) {
-    this(highWaterMark, reservedTotal, rangesKept, raiseNonce, raiseIncarnation, period, "");
+    this(
+        highWaterMark,
+        reservedTotal,
+        rangesKept,
+        raiseNonce,
+        raiseIncarnation,
+        period,
+        "",
+        UseSamples.NONE);
   }
 
   LineRecord withRangesKept(int count) {
     return new LineRecord(
-        highWaterMark, reservedTotal, count, raiseNonce, raiseIncarnation, period, lastDay);
+        highWaterMark,
+        reservedTotal,
+        count,
+        raiseNonce,
+        raiseIncarnation,
+        period,
+        lastDay,
+        samples);
   }
 
   public LineRecord withLastDay(String day) {
     return new LineRecord(
-        highWaterMark, reservedTotal, rangesKept, raiseNonce, raiseIncarnation, period, day);
+        highWaterMark,
+        reservedTotal,
+        rangesKept,
+        raiseNonce,
+        raiseIncarnation,
+        period,
+        day,
+        samples);
   }
 
   /** Returns a copy whose mark has skipped values. */
   public LineRecord withMark(long mark) {
     return new LineRecord(
-        mark, reservedTotal, rangesKept, raiseNonce, raiseIncarnation, period, lastDay);
+        mark, reservedTotal, rangesKept, raiseNonce, raiseIncarnation, period, lastDay, samples);
   }
 }

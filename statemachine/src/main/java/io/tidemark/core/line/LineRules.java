@@ -174,10 +174,13 @@ public final class LineRules {
       RangeHistory.requireNothingFrom(transition.view(), key, first);
     }
     IdRange range = new IdRange(first, first + count * rule.step(), rule.step());
+    boolean sampled =
+        rule.mode() == SequenceMode.MONOTONIC
+            && transition.featureLevel() >= FeatureLevel.SAMPLED_LINES;
     // The first range of a line is always recorded, as evidence that the line was started.
     int kept =
         hasRanges && (purpose == Purpose.HOLDING || line.reservedTotal() == 0)
-            ? RangeHistory.record(transition, envelope, key, line, range)
+            ? RangeHistory.record(transition, envelope, key, line, range, sampled)
             : line.rangesKept();
     LineRecord raised =
         new LineRecord(
@@ -187,7 +190,11 @@ public final class LineRules {
             line.raiseNonce(),
             line.raiseIncarnation(),
             line.period(),
-            DetailRules.lastDay(rule, line, command.details()));
+            DetailRules.lastDay(rule, line, command.details()),
+            sampled
+                ? line.samples()
+                    .after(transition.replicatedTimeMillis(), line.reservedTotal() + count)
+                : line.samples());
     raiseMark(transition, key, line, raised, namespace);
     NamespaceRules.markReserved(transition, namespace);
     if (hasRanges) {

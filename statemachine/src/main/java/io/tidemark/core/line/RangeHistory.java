@@ -16,21 +16,31 @@ import java.util.Map;
 /** The recent history of a line: its latest ranges, their holders, and how far they were used. */
 public final class RangeHistory {
 
-  /** How many of a line's latest ranges are kept. */
+  /** How many of a line's latest ranges are kept. A {@code monotonic} line keeps one. */
   public static final int RANGES_KEPT_MAX = 256;
 
   private RangeHistory() {}
 
-  /** Records a range, replacing the oldest if there are too many. Returns how many are kept. */
+  /**
+   * Records a range, replacing the oldest if there are too many. Returns how many are kept.
+   *
+   * @param alone whether it replaces all others
+   */
   static int record(
-      Transition transition, Envelope envelope, LineKey key, LineRecord line, IdRange range) {
+      Transition transition,
+      Envelope envelope,
+      LineKey key,
+      LineRecord line,
+      IdRange range,
+      boolean alone) {
     int kept = line.rangesKept();
     // When the state is nearly full, a line's history doesn't grow.
-    if (kept >= RANGES_KEPT_MAX || (kept > 0 && transition.isNearlyFull())) {
+    boolean full = kept >= RANGES_KEPT_MAX || (kept > 0 && transition.isNearlyFull());
+    int keptBefore = alone ? 0 : full ? kept - 1 : kept;
+    for (; kept > keptBefore; kept--) {
       Map.Entry<RangeKey, RangeRecord> oldest =
           firstRange(transition.view().table(RangeRecord.TABLE), key);
       transition.delete(RangeRecord.TABLE, oldest.getKey(), oldest.getValue());
-      kept--;
     }
     transition.put(
         RangeRecord.TABLE,

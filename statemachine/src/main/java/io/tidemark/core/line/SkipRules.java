@@ -160,7 +160,8 @@ public final class SkipRules {
             envelope.nonce(),
             envelope.incarnation(),
             line.period(),
-            line.lastDay()),
+            line.lastDay(),
+            line.samples()),
         namespace);
     NamespaceRules.markReserved(transition, namespace);
     return new LineOutcome.HighWaterMarkRaised(from, to);

@@ -264,6 +264,9 @@ public final class FeatureLevel {
   /** Enables issuing {@code monotonic} numbers from the leader's memory. */
   public static final int LEADER_COUNTERS = 13;
 
+  /** Enables keeping only the newest range of a {@code monotonic} line, and samples of its use. */
+  public static final int SAMPLED_LINES = 13;
+
   /**
    * The lowest level at which a node serves: that of the previous release. Only the core must know
    * the levels below it, to replay old logs.

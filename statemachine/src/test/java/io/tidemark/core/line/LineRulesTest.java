@@ -28,6 +28,7 @@ import io.tidemark.core.namespace.Precondition;
 import io.tidemark.core.namespace.SequenceMode;
 import io.tidemark.core.namespace.SequenceRule;
 import io.tidemark.core.namespace.SequenceRule.RangeSize;
+import io.tidemark.core.value.FeatureLevel;
 import io.tidemark.core.value.IdRange;
 import io.tidemark.core.value.IncarnationNumber;
 import io.tidemark.core.value.NamespaceName;
@@ -107,6 +108,27 @@ final class LineRulesTest {
           cluster
               .find(view -> view.table(RangeRecord.TABLE).get(new RangeKey(line, 4)))
               .isPresent());
+    }
+
+    @Test
+    void aMonotonicLineShrinksToItsNewestRangeOnceTheLevelAllowsIt() {
+      cluster.changeFeatureLevel(FeatureLevel.SAMPLED_LINES - 1);
+      long before = cluster.cluster().rows();
+      NamespaceRecord counter =
+          n1.put("counter", SequenceRule.DEFAULT.withMode(SequenceMode.MONOTONIC));
+      for (int i = 0; i < 20; i++) {
+        n1.reserve(counter, 1);
+      }
+      assertEquals(before + 22, cluster.cluster().rows());
+
+      cluster.changeFeatureLevel(FeatureLevel.SAMPLED_LINES);
+      for (int value = 21; value < 25; value++) {
+        assertEquals(new IdRange(value, value + 1, 1), n2.reserve(counter, 1));
+        assertEquals(before + 3, cluster.cluster().rows());
+      }
+      RangeKey newest =
+          new RangeKey(new LineKey(TenantId.DEFAULT, counter.number(), PeriodLabel.NONE), 24);
+      assertTrue(cluster.find(view -> view.table(RangeRecord.TABLE).get(newest)).isPresent());
     }
 
     @Test
