@@ -8,10 +8,14 @@ import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.handler.codec.ByteToMessageDecoder;
 import io.netty.handler.codec.DecoderException;
 import io.netty.handler.timeout.IdleStateEvent;
+import io.tidemark.core.value.NamespaceName;
 import io.tidemark.http.capacity.BatchTurns;
 import io.tidemark.http.capacity.ClientConnection;
 import io.tidemark.http.edge.AccessLog;
 import java.io.IOException;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -23,7 +27,8 @@ import org.slf4j.LoggerFactory;
  *
  * <ol>
  *   <li>Commands run one at a time, as in Redis. Consecutive {@code INCR} commands for the same key
- *       are batched into one request.
+ *       are batched into one request, and consecutive {@code SET} commands for different keys run
+ *       together.
  *   <li>Nothing blocks. Reading pauses while a command is waiting or the client is not reading.
  *   <li>A large {@code INCRBY} may have to wait for its {@linkplain BatchTurns turn}.
  *   <li>The responses to one read are sent with one flush.
@@ -311,6 +316,8 @@ final class ConnectionHandler extends ChannelInboundHandlerAdapter {
       if (request.count() > 0) {
         int commands = verb == Verb.INCR ? 1 + skipSame(in, begin) : 1;
         increase = new IncrementBatch(request.key(), request.count(), commands);
+      } else if (request.action() instanceof RedisKeyRequest.Create) {
+        await(context, keyCommands.handleTogether(session, withFollowingSets(request, in)));
       } else {
         await(context, keyCommands.handle(session, request));
       }
@@ -319,6 +326,37 @@ final class ConnectionHandler extends ChannelInboundHandlerAdapter {
         transactions.discard();
       }
       await(context, connectionCommands.handle(session, verb, command, out(context)));
+    }
+  }
+
+  /** Takes the {@code SET} commands for other keys that directly follow one. */
+  private List<RedisKeyRequest> withFollowingSets(RedisKeyRequest first, ByteBuf in) {
+    // By folded name, so that the first spelling in a pipeline gets that name.
+    Map<NamespaceName, RedisKeyRequest> sets = new LinkedHashMap<>();
+    sets.put(first.name(), first);
+    int most = in.isReadable() ? keyCommands.togetherMax() : 1;
+    CommandReader ahead = new CommandReader();
+    while (sets.size() < most) {
+      int begin = in.readerIndex();
+      RedisKeyRequest next = readSet(ahead, in);
+      if (next == null || sets.putIfAbsent(next.name(), next) != null) {
+        in.readerIndex(begin);
+        break;
+      }
+    }
+    return List.copyOf(sets.values());
+  }
+
+  /** Returns the next command if it is a complete and valid {@code SET}, or else null. */
+  private static @Nullable RedisKeyRequest readSet(CommandReader reader, ByteBuf in) {
+    try {
+      RedisCommand command = reader.read(in);
+      Verb verb = command == null ? null : Verb.named(command.name());
+      return command != null && verb != null && verb.isSet() && verb.takes(command.size())
+          ? RedisKeyRequest.parse(verb, command)
+          : null;
+    } catch (MalformedCommandException | RefusedCommandException e) {
+      return null; // It is read again, and refused in its turn.
     }
   }
 

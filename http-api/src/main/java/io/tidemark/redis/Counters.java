@@ -1,6 +1,7 @@
 package io.tidemark.redis;
 
 import io.tidemark.core.value.NamespaceName;
+import io.tidemark.http.api.namespace.CounterHome;
 import io.tidemark.http.api.namespace.CounterStatus;
 import io.tidemark.http.api.namespace.DeletedCounter;
 import io.tidemark.node.namespace.NamespaceService.Consistency;
@@ -28,6 +29,15 @@ interface Counters {
 
   /** The authorized caller, and the login that authenticated it. */
   record Client(RequestContext context, Login login) {}
+
+  /** Finds a key's namespace. Fails for a second spelling that can't have one. */
+  Result<CounterHome> home(Client client, RedisKey key, Consistency consistency);
+
+  /**
+   * Creates the namespace of a key whose home is vacant, and records its spelling. Fails with
+   * {@code PRECONDITION_FAILED} if it no longer is.
+   */
+  Result<CounterStatus> createNew(Client client, RedisKey key, long start);
 
   /** Reads a namespace of any kind. Fails with {@code NAMESPACE_NOT_FOUND} if there is none. */
   Result<CounterStatus> get(Client client, NamespaceName name, Consistency consistency);

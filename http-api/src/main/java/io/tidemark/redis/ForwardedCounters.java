@@ -16,6 +16,7 @@ import io.tidemark.core.namespace.NamespaceRule;
 import io.tidemark.core.namespace.SequenceRule;
 import io.tidemark.core.value.NamespaceName;
 import io.tidemark.http.api.ProblemDetails;
+import io.tidemark.http.api.namespace.CounterHome;
 import io.tidemark.http.api.namespace.CounterStatus;
 import io.tidemark.http.api.namespace.DeletedCounter;
 import io.tidemark.http.api.namespace.Namespace;
@@ -41,6 +42,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The counters of an issuer, as one connection reaches them: through a voter's HTTP API, with that
@@ -56,6 +58,32 @@ record ForwardedCounters(Forwarder forwarder, Channel connection) implements Cou
 
   private static final Problem NO_RESPONSE =
       Problem.unknown(Problem.Code.NO_QUORUM, "this issuer got no response from a voter", true);
+
+  @Override
+  public Result<CounterHome> home(Client client, RedisKey key, Consistency consistency) {
+    Result<CounterHome> byName = Result.of(new CounterHome(key.name().value(), false));
+    if (key.spelling().isEmpty()) {
+      return byName;
+    }
+    String uri =
+        "/v1/namespaces/%s/counter/home?spelling=%s&consistency=%s"
+            .formatted(key.name(), key.spelling(), ApiNames.of(consistency));
+    // A voter of the previous release lacks the route, and its cluster has no spellings.
+    return call(
+        client,
+        head(HttpMethod.GET, uri),
+        new byte[0],
+        json -> read(json, CounterHome.class),
+        byName);
+  }
+
+  @Override
+  public Result<CounterStatus> createNew(Client client, RedisKey key, long start) {
+    return Result.attempt(() -> {
+      put(client, key, start, "?spelling=" + key.spelling()).orThrow();
+      return get(client, key.name(), Consistency.LINEARIZABLE).orThrow();
+    });
+  }
 
   @Override
   public Result<CounterStatus> get(Client client, NamespaceName name, Consistency consistency) {
@@ -76,7 +104,11 @@ record ForwardedCounters(Forwarder forwarder, Channel connection) implements Cou
 
   @Override
   public Result<Boolean> create(Client client, RedisKey key, long start) {
-    HttpRequest head = head(HttpMethod.PUT, "/v1/namespaces/" + key.name());
+    return put(client, key, start, "");
+  }
+
+  private Result<Boolean> put(Client client, RedisKey key, long start, String query) {
+    HttpRequest head = head(HttpMethod.PUT, "/v1/namespaces/" + key.name() + query);
     head.headers().set(HttpHeaderNames.IF_NONE_MATCH, "*");
     NamespaceRule plain = PlainRule.startingAt(start);
     SequenceRule sequence = Objects.requireNonNull(plain.sequence());
@@ -115,6 +147,15 @@ record ForwardedCounters(Forwarder forwarder, Channel connection) implements Cou
 
   private <T> Result<T> call(
       Client client, HttpRequest head, byte[] body, Function<byte[], T> parse) {
+    return call(client, head, body, parse, null);
+  }
+
+  private <T> Result<T> call(
+      Client client,
+      HttpRequest head,
+      byte[] body,
+      Function<byte[], T> parse,
+      @Nullable Result<T> withoutRoute) {
 
     // While access is open, an invalid password is tolerated. The voter has no use for it.
     String secret = client.login().credential().text();
@@ -131,9 +172,13 @@ record ForwardedCounters(Forwarder forwarder, Channel connection) implements Cou
         forwarder.send(connection, head, client.context().requestId(), body, response);
     try {
       byte[] json = response.complete.get(WAIT_SECONDS_MAX, TimeUnit.SECONDS);
-      return response.succeeded
-          ? Result.of(parse.apply(json))
-          : Result.failure(problem(read(json, ProblemDetails.class)));
+      if (response.succeeded) {
+        return Result.of(parse.apply(json));
+      }
+      ProblemDetails details = read(json, ProblemDetails.class);
+      return withoutRoute != null && details.code().equals(ApiNames.of(Problem.Code.PATH_NOT_FOUND))
+          ? withoutRoute
+          : Result.failure(problem(details));
     } catch (ExecutionException | TimeoutException e) {
       request.cancel();
       return Result.failure(NO_RESPONSE);

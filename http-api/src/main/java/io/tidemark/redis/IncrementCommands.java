@@ -46,7 +46,7 @@ final class IncrementCommands {
     }
     Result<IdText> result;
     try {
-      result = sequences.tryIssue(session.context(), batch.name(), batch.count(), begun());
+      result = sequences.tryIssue(session.context(), batch.key(), batch.count(), begun());
     } catch (RuntimeException e) {
       fail(session, batch, e, out);
       return null;

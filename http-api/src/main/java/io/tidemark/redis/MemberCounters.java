@@ -1,9 +1,11 @@
 package io.tidemark.redis;
 
 import io.tidemark.core.line.GapRecord;
+import io.tidemark.core.namespace.KeySpelling;
 import io.tidemark.core.namespace.NamespaceRule;
 import io.tidemark.core.namespace.Precondition;
 import io.tidemark.core.value.NamespaceName;
+import io.tidemark.http.api.namespace.CounterHome;
 import io.tidemark.http.api.namespace.CounterStatus;
 import io.tidemark.http.api.namespace.DeletedCounter;
 import io.tidemark.node.NodeServices;
@@ -19,6 +21,23 @@ import java.util.Optional;
 
 /** The counters of a member, which has the replicated state. */
 record MemberCounters(NodeServices node) implements Counters {
+
+  @Override
+  public Result<CounterHome> home(Client client, RedisKey key, Consistency consistency) {
+    KeySpelling spelling = key.spelling().isEmpty() ? null : new KeySpelling(key.spelling());
+    return Result.attempt(() ->
+        CounterHome.read(node.serving(), client.context(), key.name(), spelling, consistency));
+  }
+
+  @Override
+  public Result<CounterStatus> createNew(Client client, RedisKey key, long start) {
+    NamespaceRule rule = PlainRule.startingAt(start, key.description());
+    return Result.attempt(() -> {
+      var created =
+          node.serving().namespaces().createKey(client.context(), key.name(), rule, key.spelling());
+      return CounterStatus.of(node.serving(), created, Consistency.LOCAL);
+    });
+  }
 
   @Override
   public Result<CounterStatus> get(Client client, NamespaceName name, Consistency consistency) {

@@ -84,10 +84,10 @@ final class QueuedCommands {
       return;
     }
     RedisKeyRequest first = requests.getFirst();
-    if (!next.name().equals(first.name())) {
+    if (!next.key().identity().equals(first.key().identity())) {
       throw new RefusedCommandException(
           "ERR a transaction is atomic for one key only, and this one uses %s and %s%s"
-              .formatted(first.name(), next.name(), WITHOUT));
+              .formatted(first.key(), next.key(), WITHOUT));
     }
     if (next.action() instanceof Create) {
       throw new RefusedCommandException(

@@ -1,48 +1,76 @@
 package io.tidemark.redis;
 
+import io.tidemark.core.namespace.KeySpelling;
 import io.tidemark.core.namespace.NamespaceRule;
 import io.tidemark.core.value.Names;
 import io.tidemark.core.value.NamespaceName;
-import io.tidemark.core.value.Sha256;
 import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
+import java.util.List;
 
 /**
  * A Redis key and its namespace.
  *
  * <ol>
  *   <li>The mapping never changes, because a key with a new namespace would start again at 1.
- *   <li>A key that is a valid name in lower case, with dots for colons, has that name. Any other
- *       key is named by its beginning and a hash of all its bytes.
+ *   <li>A key that is a valid name in lower case, with dots for colons, has that name unless
+ *       another {@linkplain KeySpelling spelling} took it first. Any other key is named by its
+ *       beginning and a hash of all its bytes.
  *   <li>Permissions are checked on the name, so no spelling of a key reaches a namespace that the
  *       caller can't use over HTTP.
- *   <li>Keys with the same name share one sequence, so no number is issued twice.
  * </ol>
  */
 final class RedisKey {
 
-  private static final int STEM_LENGTH_MAX = 46;
-  private static final int HASH_BYTES = 8;
   private static final String ELLIPSIS = "...";
 
-  private final byte[] bytes;
+  private final String text;
   private final boolean hashed;
   private final NamespaceName name;
 
   RedisKey(byte[] bytes) {
-    byte[] folded = new byte[bytes.length];
-    for (int i = 0; i < bytes.length; i++) {
-      byte c = bytes[i];
-      folded[i] = (byte) (c == ':' ? '.' : c >= 'A' && c <= 'Z' ? c + 'a' - 'A' : c);
-    }
-    String text = new String(folded, StandardCharsets.ISO_8859_1);
-    this.bytes = bytes;
-    this.hashed = !NamespaceName.isValid(text);
-    this.name = new NamespaceName(hashed ? stem(text) + "-" + hash(bytes) : text);
+    this.text = new String(bytes, StandardCharsets.ISO_8859_1);
+    String folded = KeySpelling.fold(text);
+    this.hashed = !NamespaceName.isValid(folded);
+    this.name = hashed ? KeySpelling.hashedName(stem(folded), text) : new NamespaceName(folded);
   }
 
+  private RedisKey(String text, NamespaceName name) {
+    this.text = text;
+    this.hashed = true;
+    this.name = name;
+  }
+
+  /** Returns the name that all its spellings have, or that of its {@linkplain #at home}. */
   NamespaceName name() {
     return name;
+  }
+
+  /** Returns this key with the namespace that the cluster has assigned to it. */
+  RedisKey at(NamespaceName home) {
+    return home.equals(name) ? this : new RedisKey(text, home);
+  }
+
+  /** Returns its name, and the folded one if it is a second spelling. */
+  List<NamespaceName> names() {
+    return hashed && KeySpelling.isValid(text)
+        ? List.of(name, new KeySpelling(text).folded())
+        : List.of(name);
+  }
+
+  /** Returns the key's text, or nothing if its name has a hash whichever keys exist. */
+  String spelling() {
+    return !hashed || KeySpelling.isValid(text) ? text : "";
+  }
+
+  /** Returns a short text that no other key has. */
+  String identity() {
+    return hashed ? "#" + name : text;
+  }
+
+  @Override
+  public String toString() {
+    return hashed ? name.value() : text;
   }
 
   /** Returns the description for a new namespace: the key, unless the name already shows it. */
@@ -50,19 +78,19 @@ final class RedisKey {
     if (!hashed) {
       return "";
     }
-    StringBuilder text = new StringBuilder("Redis key ");
-    for (byte c : bytes) {
+    StringBuilder shown = new StringBuilder("Redis key ");
+    for (byte c : text.getBytes(StandardCharsets.ISO_8859_1)) {
       if (c >= ' ' && c <= '~') {
-        text.append((char) c);
+        shown.append((char) c);
       } else {
-        text.append("\\x").append(HexFormat.of().toHexDigits(c));
+        shown.append("\\x").append(HexFormat.of().toHexDigits(c));
       }
     }
-    if (text.length() > NamespaceRule.TEXT_LENGTH_MAX) {
+    if (shown.length() > NamespaceRule.TEXT_LENGTH_MAX) {
       int kept = (NamespaceRule.TEXT_LENGTH_MAX - ELLIPSIS.length()) / 2;
-      text.replace(kept, text.length() - kept, ELLIPSIS);
+      shown.replace(kept, shown.length() - kept, ELLIPSIS);
     }
-    return text.toString();
+    return shown.toString();
   }
 
   /**
@@ -71,7 +99,7 @@ final class RedisKey {
    */
   private static String stem(String folded) {
     StringBuilder stem = new StringBuilder();
-    for (int i = 0; i < folded.length() && stem.length() < STEM_LENGTH_MAX; i++) {
+    for (int i = 0; i < folded.length() && stem.length() < KeySpelling.STEM_LENGTH_MAX; i++) {
       char c = folded.charAt(i);
       if (Names.isAlphanumeric(c)) {
         stem.append(c);
@@ -82,9 +110,5 @@ final class RedisKey {
       }
     }
     return stem.isEmpty() ? "0" : stem.toString();
-  }
-
-  private static String hash(byte[] key) {
-    return HexFormat.of().formatHex(Sha256.begin().digest(key), 0, HASH_BYTES);
   }
 }

@@ -45,6 +45,9 @@ final class RedisKeyCommands {
   private static final int NO_EXPIRY = -1;
   private static final int NO_KEY = -2;
 
+  /** The most commands of one connection that run at once. */
+  private static final int TOGETHER_MAX = 256;
+
   private final Sequences sequences;
   private final CommandLog commandLog;
 
@@ -66,6 +69,24 @@ final class RedisKeyCommands {
   CompletionStage<Consumer<RespWriter>> handle(Session session, RedisKeyRequest request) {
     return run(session, request.verb(), List.of(request))
         .thenApply(responses -> out -> responses.get().write(request, out));
+  }
+
+  /** Returns how many commands a connection may run at once now, without crowding out others. */
+  int togetherMax() {
+    return Math.clamp(sequences.sparePlaces(), 1, TOGETHER_MAX);
+  }
+
+  /**
+   * Runs commands for different keys at once, so that they share writes to the log.
+   *
+   * @return writes the responses in order, on the connection's event loop
+   */
+  CompletionStage<Consumer<RespWriter>> handleTogether(
+      Session session, List<RedisKeyRequest> requests) {
+    List<CompletableFuture<Consumer<RespWriter>>> each =
+        requests.stream().map(request -> handle(session, request).toCompletableFuture()).toList();
+    return CompletableFuture.allOf(each.toArray(CompletableFuture<?>[]::new))
+        .thenApply(_ -> out -> each.forEach(response -> response.join().accept(out)));
   }
 
   /**
@@ -126,7 +147,7 @@ final class RedisKeyCommands {
       // EXPIRE often follows every INCR, and is not worth a quorum round trip.
       Consistency consistency = reads ? Consistency.LINEARIZABLE : Consistency.LOCAL;
       return step(
-          sequences.find(login, entry.requestId(), needed, name, consistency),
+          sequences.find(login, entry.requestId(), needed, requests.getFirst().key(), consistency),
           found -> {
             found.ifPresent(this::observe);
             return done();

@@ -30,7 +30,6 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -49,19 +48,16 @@ import org.jspecify.annotations.Nullable;
  */
 final class Sequences {
 
-  /** The cache capacity. A full cache is cleared. */
-  private static final int KNOWN_MAX = 100_000;
+  private static final Set<Permission> TO_ISSUE = Set.of(Permission.ISSUE);
 
   private final NodeServices node;
-
   private final WaitingRequests waiting;
-
-  /** The namespaces known to be plain sequences with a frozen rule. */
-  private final Set<NamespaceKey> known = ConcurrentHashMap.newKeySet();
+  private final KeyHomes homes;
 
   Sequences(NodeServices node, WaitingRequests waiting) {
     this.node = node;
     this.waiting = waiting;
+    this.homes = new KeyHomes(node);
   }
 
   /**
@@ -70,9 +66,9 @@ final class Sequences {
    * @param text receives the numbers; already begun
    * @return null if the caller must use {@link #issue} instead
    */
-  @Nullable Result<IdText> tryIssue(
-      RequestContext context, NamespaceName name, int count, IdText text) {
-    if (!known.contains(new NamespaceKey(context.tenant(), name))) {
+  @Nullable Result<IdText> tryIssue(RequestContext context, RedisKey key, int count, IdText text) {
+    NamespaceName name = homes.cached(context.caller(), key);
+    if (name == null) {
       return null;
     }
     Result<IdText> result = node.tryIssue(request(context, name, count), text);
@@ -87,8 +83,8 @@ final class Sequences {
    */
   CompletionStage<Result<IssuedIds>> issue(
       RequestContext context, Login login, RedisKey key, int count, boolean costly) {
-    NamespaceName name = key.name();
-    if (!known.contains(new NamespaceKey(context.tenant(), name))
+    NamespaceName name = homes.cached(context.caller(), key);
+    if (name == null
         || context.caller().pending() != null
         || !node.admission().isInForce(Permission.ISSUE)) {
       return issueOnThread(context, login, key, count);
@@ -116,6 +112,11 @@ final class Sequences {
     return waiting.batchTurns(loop);
   }
 
+  /** See {@link WaitingRequests#sparePlaces}. */
+  int sparePlaces() {
+    return waiting.sparePlaces(WaitingRequests.Kind.BLOCKING);
+  }
+
   private Claim claim(Login login) {
     Caller known = node.admission().authenticateCached(login.credential());
     return Claim.blocking(known == null ? Caller.pending(login.credential()) : known);
@@ -132,7 +133,7 @@ final class Sequences {
             authorized(
                 login,
                 context.requestId(),
-                Set.of(Permission.ISSUE),
+                TO_ISSUE,
                 name,
                 client -> issueBlocking(client, key, count)),
         Result::failure);
@@ -156,14 +157,24 @@ final class Sequences {
       Login login,
       String requestId,
       Set<Permission> permissions,
-      NamespaceName name,
+      RedisKey key,
       Consistency consistency) {
     return waiting.run(
         claim(login),
         login.requester(),
         () ->
             authorized(
-                login, requestId, permissions, name, client -> find(client, name, consistency)),
+                login,
+                requestId,
+                permissions,
+                key.name(),
+                client ->
+                    homes.atHome(
+                        client,
+                        key,
+                        permissions,
+                        stored -> find(client, stored.name(), consistency),
+                        (_, confirmed) -> confirmed ? Result.of(Optional.empty()) : null)),
         Result::failure);
   }
 
@@ -199,10 +210,45 @@ final class Sequences {
             authorized(
                 login,
                 requestId,
-                Set.of(Permission.ISSUE),
+                TO_ISSUE,
                 name,
-                client -> Result.attempt(() -> begin(client, key, create).orThrow())),
+                client ->
+                    Result.attempt(() ->
+                        homes
+                            .atHome(
+                                client,
+                                key,
+                                TO_ISSUE,
+                                stored -> begin(client, stored, create),
+                                (vacant, confirmed) -> beginNew(client, vacant, create, confirmed))
+                            .orThrow())),
         Result::failure);
+  }
+
+  private @Nullable Result<SetResult> beginNew(
+      Client client, RedisKey key, RedisKeyRequest.Create create, boolean confirmed) {
+    return switch (createNew(client, key, create.last() + 1)) {
+      case Result.Success<CounterStatus>(CounterStatus counter) ->
+          needsRaise(counter, create)
+              ? new CounterRaise(node.admission(), client, key.name(), create.last()).from(counter)
+              : setResult(false, counter, create);
+      case Result.Failure<CounterStatus>(Problem problem) -> unlessOvertaken(problem, confirmed);
+    };
+  }
+
+  private Result<CounterStatus> createNew(Client client, RedisKey key, long start) {
+    Problem refusal = creationRefusal(client, key, start);
+    return refusal == null
+        ? client.login().counters().createNew(client, key, start)
+        : Result.failure(refusal);
+  }
+
+  /** Returns the failure of a key's creation, or null if the key may exist after all. */
+  private static <T> @Nullable Result<T> unlessOvertaken(Problem problem, boolean confirmed) {
+    boolean forbidden = problem.code() == Problem.Code.NOT_ALLOWED;
+    return isConcurrentCreate(problem) || (forbidden && !confirmed)
+        ? null
+        : Result.failure(problem);
   }
 
   private Result<SetResult> begin(Client client, RedisKey key, RedisKeyRequest.Create create) {
@@ -331,67 +377,69 @@ final class Sequences {
   }
 
   private Result<IssuedIds> issueBlocking(Client client, RedisKey key, int count) {
-    NamespaceName name = key.name();
-    Supplier<Result<IssuedIds>> issue =
-        () ->
+    Caller caller = client.context().caller();
+    Function<NamespaceName, Result<IssuedIds>> issue =
+        name ->
             node.issue(request(client.context(), name, count), BlockingRunner.CALLING_THREAD)
                 .join();
-    Problem unfit = prepare(client, key);
-    Result<IssuedIds> result = unfit == null ? issue.get() : Result.failure(unfit);
-    if (unfit == null && isMissing(result)) {
-      known.remove(new NamespaceKey(client.context().tenant(), name));
-      unfit = prepare(client, key);
-      return unfit == null ? issue.get() : Result.failure(unfit);
+    NamespaceName cached = homes.cached(caller, key);
+    Result<IssuedIds> result =
+        cached == null ? prepareAndIssue(client, key, issue) : issue.apply(cached);
+    if (!isMissing(result)) {
+      return result;
     }
-    return result;
+    homes.evict(caller, key);
+    return prepareAndIssue(client, key, issue);
   }
 
-  /** Creates the namespace if needed and checks its rule. Returns the error, or null on success. */
-  private @Nullable Problem prepare(Client client, RedisKey key) {
-    NamespaceName name = key.name();
-    if (known.contains(new NamespaceKey(client.context().tenant(), name))) {
-      return null;
-    }
-    Result<Boolean> checked =
-        withNamespace(
-            client,
-            name,
-            Consistency.LOCAL,
-            this::checkAndCache,
-            () -> {
-              if (createAtSeed(client, key, _ -> {})
-                      instanceof Result.Failure<Boolean>(Problem problem)
-                  && !isConcurrentCreate(problem)) {
-                return Result.failure(problem);
+  /** Creates the namespace if needed, and checks its rule. */
+  private Result<IssuedIds> prepareAndIssue(
+      Client client, RedisKey key, Function<NamespaceName, Result<IssuedIds>> issue) {
+    return homes.atHome(
+        client,
+        key,
+        TO_ISSUE,
+        stored ->
+            switch (prepare(client, stored)) {
+              case Result.Failure<CounterStatus>(Problem problem) -> Result.failure(problem);
+              case Result.Success<CounterStatus>(CounterStatus counter) -> {
+                Problem unfit = PlainRule.unfit(counter);
+                if (unfit == null && counter.frozen()) {
+                  homes.cache(client.context().caller(), key, stored.name());
+                }
+                yield unfit == null ? issue.apply(stored.name()) : Result.failure(unfit);
               }
-              return withNamespace(
-                  client,
-                  name,
-                  Consistency.LINEARIZABLE,
-                  this::checkAndCache,
-                  () -> deletedNow(name));
+            },
+        (vacant, confirmed) ->
+            switch (createNew(client, vacant, SequenceRule.DEFAULT.start())) {
+              case Result.Success<CounterStatus> _ -> issue.apply(vacant.name());
+              case Result.Failure<CounterStatus>(Problem problem) ->
+                  unlessOvertaken(problem, confirmed);
             });
-    return checked instanceof Result.Failure<Boolean>(Problem problem) ? problem : null;
+  }
+
+  /** Reads the namespace, and revives it if it is deleted. */
+  private Result<CounterStatus> prepare(Client client, RedisKey key) {
+    NamespaceName name = key.name();
+    return withNamespace(
+        client,
+        name,
+        Consistency.LOCAL,
+        Result::of,
+        () -> {
+          if (createAtSeed(client, key, _ -> {}) instanceof Result.Failure<Boolean>(Problem problem)
+              && !isConcurrentCreate(problem)) {
+            return Result.failure(problem);
+          }
+          return withNamespace(
+              client, name, Consistency.LINEARIZABLE, Result::of, () -> deletedNow(name));
+        });
   }
 
   private static <T> Result<T> deletedNow(NamespaceName name) {
     return Result.failure(
         Problem.unavailable(
             Problem.Code.NO_QUORUM, "namespace %s was deleted concurrently".formatted(name)));
-  }
-
-  private Result<Boolean> checkAndCache(CounterStatus counter) {
-    Problem unfit = PlainRule.unfit(counter);
-    if (unfit != null) {
-      return Result.failure(unfit);
-    }
-    if (counter.frozen()) {
-      if (known.size() >= KNOWN_MAX) {
-        known.clear();
-      }
-      known.add(PlainRule.key(counter));
-    }
-    return Result.of(true);
   }
 
   /**
@@ -403,13 +451,9 @@ final class Sequences {
       Client client, RedisKey redisKey, long start, boolean isRequested) {
     NamespaceName name = redisKey.name();
     NamespaceKey key = new NamespaceKey(client.context().tenant(), name);
-    Problem refusal = node.admission().refusal(client.context().caller(), Permission.MANAGE, name);
+    Problem refusal = creationRefusal(client, redisKey, start);
     if (refusal != null) {
-      return Result.failure(
-          Problem.refused(
-              refusal.code(),
-              "namespace %s does not exist, and %s; an administrator can create it with: %s"
-                  .formatted(name, refusal.detail(), SetAdvice.create(key, start))));
+      return Result.failure(refusal);
     }
     Result<Boolean> created = client.login().counters().create(client, redisKey, start);
     if (created instanceof Result.Failure<Boolean>(Problem problem)
@@ -422,6 +466,22 @@ final class Sequences {
                   .formatted(name, SetAdvice.recreate(key, next))));
     }
     return created;
+  }
+
+  /** Returns why the caller may not create a key, or null. A second spelling has two names. */
+  private @Nullable Problem creationRefusal(Client client, RedisKey key, long start) {
+    NamespaceKey created = new NamespaceKey(client.context().tenant(), key.name());
+    for (NamespaceName name : key.names()) {
+      Problem refusal =
+          node.admission().refusal(client.context().caller(), Permission.MANAGE, name);
+      if (refusal != null) {
+        return Problem.refused(
+            refusal.code(),
+            "namespace %s does not exist, and %s; an administrator can create it with: %s"
+                .formatted(key.name(), refusal.detail(), SetAdvice.create(created, start)));
+      }
+    }
+    return null;
   }
 
   /** Returns whether another client created the namespace concurrently. */
@@ -446,11 +506,9 @@ final class Sequences {
     return switch (admission.authenticate(login.credential())) {
       case Result.Failure<Caller>(Problem problem) -> Result.failure(problem);
       case Result.Success<Caller>(Caller caller) -> {
-        for (Permission permission : permissions) {
-          Problem refusal = admission.refusal(caller, permission, name);
-          if (refusal != null) {
-            yield Result.failure(refusal);
-          }
+        Problem refusal = homes.refusal(caller, permissions, name);
+        if (refusal != null) {
+          yield Result.failure(refusal);
         }
         yield action.apply(new Client(new RequestContext(caller, requestId), login));
       }

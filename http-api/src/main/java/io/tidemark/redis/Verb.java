@@ -108,6 +108,11 @@ enum Verb {
     };
   }
 
+  /** Returns whether the command creates or raises one key. */
+  boolean isSet() {
+    return this == SET || this == SETNX || this == SETEX || this == PSETEX;
+  }
+
   /** Returns the error for an unsupported command. Clients match on its first words. */
   static String unknown(String name) {
     if (SCRIPTING.contains(name)) {

@@ -89,7 +89,12 @@ final class DiagnosisTest {
   private static StateReport state(long documents, long deadLetters, Risk... risks) {
     return new StateReport(
         new LimitService.Status(
-            new HistoryLimits(100_000_000, 100_000_000, 100_000_000), documents, 0, 0, List.of()),
+            new HistoryLimits(100_000_000, 100_000_000, 100_000_000),
+            documents,
+            0,
+            0,
+            List.of(),
+            true),
         false,
         false,
         deadLetters,
@@ -418,7 +423,7 @@ final class DiagnosisTest {
             new LimitService.TableUse("tenants", 81, 100),
             new LimitService.TableUse("destinations", 91, 100),
             new LimitService.TableUse("events", 100, 100));
-    var limits = new LimitService.Status(state(0, 0).limits().limits(), 0, 0, 0, tables);
+    var limits = new LimitService.Status(state(0, 0).limits().limits(), 0, 0, 0, tables, true);
     Diagnosis diagnosis = of("enforce", UP, UP);
     diagnosis.checkState(
         new StateReport(limits, false, false, 0, List.of(), List.of(), TenantReport.EMPTY),

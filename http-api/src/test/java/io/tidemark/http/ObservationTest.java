@@ -417,7 +417,7 @@ final class ObservationTest extends SharedServer {
     HistoryLimits limits = new HistoryLimits(100_000_000, 100_000_000, 100_000_000);
     server.node.stateReport =
         new StateReport(
-            new LimitService.Status(limits, 0, 0, 0, List.of()),
+            new LimitService.Status(limits, 0, 0, 0, List.of(), true),
             encrypted,
             false,
             0,

@@ -89,7 +89,7 @@ public final class ObservedNode implements NodeServices, AutoCloseable {
   }
 
   /** Continues with the node of another cluster, and closes the current one. */
-  void reset(InMemoryNode next) {
+  public void reset(InMemoryNode next) {
     try (InMemoryNode _ = real) {
       real = next;
       keys.reset();

@@ -209,6 +209,7 @@ final class RequestContextTest extends SharedServer {
           GET  | namespaces/a           | ''                         | /mode                        | gapless
           GET  | namespaces/a/counter   | ''                         | /tenant                      | acme
           GET  | namespaces/b/counter/deleted | ''                   | /start                       | 7
+          GET  | namespaces/a/counter/home | ''                      | /vacant                      | false
           GET  | namespaces/a/hold      | ''                         | /held                        | false
           POST | namespaces/a/preview   | ''                         | /examples/0                  | 2
           GET  | namespaces/a/gaps      | ''                         | /issued                      | 1

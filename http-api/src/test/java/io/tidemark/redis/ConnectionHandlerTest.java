@@ -130,7 +130,7 @@ final class ConnectionHandlerTest {
 
   @Test
   void aNewKeyStartsAtOneAndIsMonotonicAcrossTheCluster() {
-    assertResponses(":1\r\n:2\r\n", "INCR Order:Id", "incr order.id");
+    assertResponses(":1\r\n:2\r\n", "INCR order:id", "incr order:id");
 
     assertEquals(SequenceMode.MONOTONIC, node.rule("order.id").sequence().mode(), "on every node");
     assertResponses("$1\r\n2\r\n$-1\r\n", "GET order:id", "GET other");

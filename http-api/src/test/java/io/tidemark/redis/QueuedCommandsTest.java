@@ -67,7 +67,7 @@ final class QueuedCommandsTest {
   void theCommonTransactionsTakeOneReservationEach() {
     assertEquals("[:1]", exec("INCR a"));
     assertEquals("[:2, :1]", exec("INCR a; EXPIRE a 86400"));
-    assertEquals("[:3, :4, :14, '14']", exec("INCR a; INCR A; INCRBY a 10; GET a"));
+    assertEquals("[:3, :4, :14, '14']", exec("INCR a; INCR a; INCRBY a 10; GET a"));
     assertEquals("[+OK, :101]", exec("SET b 100 EX 86400 NX; INCR b"));
     assertEquals("[nil, :102]", exec("SET b 100 EX 86400 NX; INCR b"));
     assertEquals(5, node.issued.size());

@@ -36,6 +36,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
+import java.util.stream.IntStream;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
@@ -68,6 +69,32 @@ final class RedisKeyCommandsTest {
         PEXPIRETIME order:20261225 => :-1
         INCR order:20261225 => :2
         """);
+  }
+
+  @Test
+  void pipelinedSetsKeepTheirOrderForEachKeyAndInTheirResponses() {
+    redis.expect(
+        """
+        SET a 5 => +OK
+        SETNX b 7 => :1
+        SETNX b 8 => :0
+        SET c x => -ERR value is not an integer.*
+        SET a 9 => +OK
+        SET a 6 => -ERR namespace a exists.*
+        SET c => -ERR wrong number of arguments.*
+        SET b 1 NX => nil
+        PSETEX d 1 3 => +OK
+        INCR d => :4
+        INCR a => :10
+        """);
+  }
+
+  @Test
+  void aPipelineWithMoreSetsThanPlacesIsNotRefused() {
+    List<String> sets =
+        IntStream.range(0, 300).mapToObj(i -> "SET k%d %d".formatted(i, i)).toList();
+    assertEquals(Collections.nCopies(300, "+OK"), redis.send(sets));
+    redis.expect("INCR k0 => :1\nINCR k299 => :300");
   }
 
   @Test
@@ -116,7 +143,9 @@ final class RedisKeyCommandsTest {
   }
 
   @Test
-  void setSucceedsIfAnotherClientIncrementsTheNewKeyAtOnce() {
+  void setSucceedsIfAnotherClientIncrementsTheRevivedKeyAtOnce() {
+    node.put("a", PlainRule.startingAt(1));
+    node.delete("a");
     IssueRequest two =
         new IssueRequest(
             RequestContext.ofNode(),

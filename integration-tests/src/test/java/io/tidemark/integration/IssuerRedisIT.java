@@ -109,6 +109,10 @@ final class IssuerRedisIT {
       assertError("ERR namespace invoice exists", () -> redis.set("invoice", "7"));
       assertError("WRONGTYPE", () -> redis.incr("default"));
 
+      assertEquals("OK", redis.set("Order:Id", "500", SetParams.setParams().nx()));
+      assertEquals(501, redis.incr("Order:Id"));
+      assertEquals("12", redis.get("order:id"));
+
       assertEquals(1, redis.incr("shops/42"));
       assertEquals("OK", redis.set("shops/42", "9000"));
       assertError("ERR namespace shops.42-", () -> redis.set("shops/42", "9000"));

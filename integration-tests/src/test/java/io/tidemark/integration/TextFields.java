@@ -19,7 +19,7 @@ final class TextFields {
       namespace tenant NamespaceRule.name namespaces/{name} tenants/{tenant}
       SnowflakeLayout.epoch AddRequest.name ReplaceRequest.by raft_address members/{name}
       corrects_namespace query.allow_jump query.allow_missing_refs query.dry_run query.encoding
-      query.from query.unambiguous query.update query.year
+      query.from query.spelling query.unambiguous query.update query.year
       query.allow_mostly_cancelled query.allow_unusual_dates query.immediate_retention query.overwrite
       """;
 

@@ -22,6 +22,7 @@ import io.tidemark.core.fault.BrokenInvariantException;
 import io.tidemark.core.incarnation.IncarnationOutcome;
 import io.tidemark.core.lease.LeaseCommand;
 import io.tidemark.core.lease.LeaseOutcome;
+import io.tidemark.core.limit.LimitCommand;
 import io.tidemark.core.limit.LimitOutcome;
 import io.tidemark.core.line.LineCommand;
 import io.tidemark.core.line.LineOutcome;
@@ -78,6 +79,9 @@ final class CommandEvents {
                 .put("documents", limits.documents())
                 .put("transactions", limits.transactions())
                 .put("idempotency_records", limits.idempotencyRecords());
+        if (envelope.command() instanceof LimitCommand.SetLimits c && c.secondSpellings()) {
+          facts.put("second_spellings", "allowed");
+        }
         Actor ofCluster =
             new Actor(TenantId.DEFAULT, actor.principal(), actor.requestId(), actor.clockMillis());
         add(transition, ofCluster, "limits.changed", transition.cluster().clusterId(), facts);

@@ -174,7 +174,8 @@ final class CommandEncoding {
                 f.field(RuleEncoding.RULE, PutNamespace::rule),
                 f.field(PRECONDITION, PutNamespace::precondition),
                 f.optional(FLAG, PutNamespace::neverIssued, false),
-                f.optional(FLAG, PutNamespace::immediateRetention, false)));
+                f.optional(FLAG, PutNamespace::immediateRetention, false),
+                f.optional(Codec.TEXT, PutNamespace::spelling, "")));
     union.add(
         "delete",
         DeleteNamespace.class,

@@ -6,6 +6,7 @@ import io.tidemark.core.command.Command;
 import io.tidemark.core.command.Outcome;
 import io.tidemark.core.limit.LimitCommand.SetLimits;
 import io.tidemark.core.limit.LimitOutcome.LimitsSet;
+import io.tidemark.core.namespace.SecondSpellings;
 import io.tidemark.core.state.HistoryLimits;
 import io.tidemark.core.state.OneRow;
 
@@ -22,6 +23,10 @@ final class LimitEncoding {
   static final TableEncoding<OneRow, HistoryLimits> LIMITS =
       new TableEncoding<>(HistoryLimits.TABLE, RowKeys.ONE_ROW, RECORD);
 
+  static final TableEncoding<OneRow, SecondSpellings> SPELLINGS =
+      new TableEncoding<>(
+          SecondSpellings.TABLE, RowKeys.ONE_ROW, versioned(_ -> new SecondSpellings()));
+
   private LimitEncoding() {}
 
   static void addCommands(Union<Command> union) {
@@ -32,7 +37,8 @@ final class LimitEncoding {
             new SetLimits(
                 f.number(SetLimits::documents),
                 f.number(SetLimits::transactions),
-                f.number(SetLimits::idempotencyRecords)));
+                f.number(SetLimits::idempotencyRecords),
+                f.optional(Codec.FLAG, SetLimits::secondSpellings, false)));
   }
 
   static void addOutcomes(Union<Outcome> union) {

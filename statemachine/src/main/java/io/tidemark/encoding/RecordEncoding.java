@@ -170,12 +170,14 @@ public final class RecordEncoding {
     boolean deleted = f.flag(NamespaceRecord::deleted);
     ProposalId lastChange = f.field(PROPOSAL, NamespaceRecord::lastChange);
     long changedMillis = f.number(NamespaceRecord::changedMillis);
-    PastUse pastUse =
-        new PastUse(
-            reserved,
-            f.optional(NUMBER, row -> row.pastUse().closedMillis(), 0L),
-            f.optional(FLAG, row -> row.pastUse().neverIssued(), false),
-            f.optional(TEXTS, row -> row.pastUse().formerTemplates(), List.of()));
+    long closedMillis = f.optional(NUMBER, row -> row.pastUse().closedMillis(), 0L);
+    boolean neverIssued = f.optional(FLAG, row -> row.pastUse().neverIssued(), false);
+    List<String> formerTemplates =
+        f.optional(TEXTS, row -> row.pastUse().formerTemplates(), List.of());
+    FormerRetention formerRetention =
+        f.optional(FORMER_RETENTION, NamespaceRecord::formerRetention, FormerRetention.NONE);
+    String spelling = f.optional(TEXT, row -> row.pastUse().spelling(), "");
+    PastUse pastUse = new PastUse(reserved, closedMillis, neverIssued, formerTemplates, spelling);
     return new NamespaceRecord(
         tenant,
         name,
@@ -186,7 +188,7 @@ public final class RecordEncoding {
         deleted,
         lastChange,
         changedMillis,
-        f.optional(FORMER_RETENTION, NamespaceRecord::formerRetention, FormerRetention.NONE));
+        formerRetention);
   }
 
   private static ClusterRecord cluster(Fields<ClusterRecord> f) {

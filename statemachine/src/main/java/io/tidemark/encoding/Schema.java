@@ -71,7 +71,8 @@ public final class Schema {
               TenantEncoding.DELETED,
               TenantEncoding.PURGES,
               TenantEncoding.USAGE,
-              TokenEncoding.KEYS_BY_TENANT));
+              TokenEncoding.KEYS_BY_TENANT,
+              LimitEncoding.SPELLINGS));
 
   private static final int ABSENT = -1;
 

@@ -33,6 +33,7 @@ import io.tidemark.core.namespace.Kind;
 import io.tidemark.core.namespace.NamespaceCommand;
 import io.tidemark.core.namespace.NamespaceRule;
 import io.tidemark.core.namespace.Precondition;
+import io.tidemark.core.namespace.SecondSpellings;
 import io.tidemark.core.namespace.SequenceMode;
 import io.tidemark.core.namespace.SequenceRule;
 import io.tidemark.core.state.IdempotencyCount;
@@ -535,6 +536,10 @@ final class GoldenFilesTest {
   private static void addLimits(List<Golden<?>> goldens) throws IOException {
     goldens.add(entry("entry-limits", 6, LimitSamples.COMMAND));
     goldens.add(replies("reply-limits", List.of(LimitSamples.OUTCOME)));
+    goldens.add(entry("entry-limits-second-spellings", 13, LimitSamples.ALLOW_SPELLINGS));
+    goldens.add(entry("entry-put-spelling", 13, LimitSamples.PUT_SPELLING));
+    goldens.add(extended(LimitSamples.SPELLED));
+    addRow(goldens, LimitEncoding.SPELLINGS, OneRow.KEY, new SecondSpellings());
     addRow(goldens, LimitEncoding.LIMITS, OneRow.KEY, LimitSamples.LIMITS);
     addRow(goldens, CompensationEncoding.SWEEP, OneRow.KEY, LimitSamples.SWEEP_CURSOR);
     goldens.add(entry("entry-time-limit", 10, TimeSamples.LIMIT));

@@ -40,17 +40,26 @@ final class LimitsSetCommand implements Callable<Integer> {
       description = "How many results of requests with an idempotency key can be stored.")
   private @Nullable Long idempotencyRecords;
 
+  @Option(
+      names = "--second-spellings",
+      description = "Make a second spelling of a new Redis key another counter, for good.")
+  private @Nullable Boolean secondSpellings;
+
   @Override
   public Integer call() {
-    if (documents == null && transactions == null && idempotencyRecords == null) {
+    if (documents == null
+        && transactions == null
+        && idempotencyRecords == null
+        && secondSpellings == null) {
       throw new ParameterException(
-          spec.commandLine(), "give --documents, --transactions or --idempotency-records");
+          spec.commandLine(),
+          "give --documents, --transactions, --idempotency-records or --second-spellings");
     }
     ApiCall call =
         ApiCall.mutation(
             "PATCH",
             LimitsCommand.PATH,
-            new LimitsRequest(documents, transactions, idempotencyRecords));
+            new LimitsRequest(documents, transactions, idempotencyRecords, secondSpellings));
     return LimitsCommand.print(spec, client, client.call(call));
   }
 }

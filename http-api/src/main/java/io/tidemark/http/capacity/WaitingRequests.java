@@ -135,6 +135,15 @@ public final class WaitingRequests {
     return place;
   }
 
+  /**
+   * Returns how many places are left for requests that could also run one after another. They get
+   * only the first quarter of the pool, so that they cause no refusal.
+   */
+  public int sparePlaces(Kind kind) {
+    Shares shares = pool(kind).shares();
+    return Math.max(0, shares.capacity() / 4 - shares.used());
+  }
+
   /** Returns the turns of the large batches on an event loop. */
   public BatchTurns batchTurns(EventExecutor loop) {
     // Unlike other tasks, one that is scheduled can't run ahead of the sockets indefinitely.

@@ -2,6 +2,7 @@ package io.tidemark.node.namespace;
 
 import io.tidemark.access.Permission;
 import io.tidemark.core.command.Outcome.Rejected;
+import io.tidemark.core.namespace.KeySpelling;
 import io.tidemark.core.namespace.NamespaceCommand;
 import io.tidemark.core.namespace.NamespaceOutcome;
 import io.tidemark.core.namespace.NamespaceRecord;
@@ -10,6 +11,7 @@ import io.tidemark.core.namespace.NamespaceRules;
 import io.tidemark.core.namespace.Precondition;
 import io.tidemark.core.state.EpochFloor;
 import io.tidemark.core.state.View;
+import io.tidemark.core.value.FeatureLevel;
 import io.tidemark.core.value.FieldFault;
 import io.tidemark.core.value.LogPosition;
 import io.tidemark.core.value.NamespaceKey;
@@ -122,9 +124,68 @@ public final class NamespaceService {
           MergedRule merged = MergedRule.of(stored, zoned, options.omitted());
           var command =
               new NamespaceCommand.PutNamespace(
-                  name, merged.rule(), guard, asserted, options.immediateRetention());
+                  name,
+                  merged.rule(),
+                  guard,
+                  asserted,
+                  options.immediateRetention(),
+                  options.spelling());
           return execute(context, command, stored, merged.kept(), options.dryRun());
         });
+  }
+
+  /**
+   * Finds the namespace of a Redis key. Only {@link KeySpelling.Stored} is final. Below the level
+   * of spellings, every key counts as stored under its folded name.
+   *
+   * @param spelling null for a key that has no other spellings, because its name has a hash
+   */
+  public KeySpelling.Home home(
+      RequestContext context,
+      NamespaceName name,
+      @Nullable KeySpelling spelling,
+      Consistency consistency) {
+    ensureConsistency(context, consistency);
+    boolean spelled = state.featureLevel() >= FeatureLevel.KEY_SPELLINGS;
+    KeySpelling.Home home =
+        state
+            .ungated()
+            .readLocal(view -> {
+              if (spelling != null) {
+                return spelling.home(view, context.tenant());
+              }
+              return view.table(NamespaceRecord.TABLE).get(new NamespaceKey(context.tenant(), name))
+                      == null
+                  ? new KeySpelling.Vacant(name)
+                  : new KeySpelling.Stored(name);
+            });
+    if (spelled || !(home instanceof KeySpelling.Vacant)) {
+      return home;
+    }
+    return consistency == Consistency.LOCAL
+        ? home(context, name, spelling, Consistency.LINEARIZABLE)
+        : new KeySpelling.Stored(name);
+  }
+
+  /**
+   * Creates the namespace of a {@linkplain KeySpelling.Vacant new} Redis key. Unlike {@link #put},
+   * it takes one round trip: there is no older rule to merge, and no node holds values of one.
+   */
+  public Listed createKey(
+      RequestContext context, NamespaceName name, NamespaceRule rule, String spelling) {
+    var command =
+        new NamespaceCommand.PutNamespace(
+            name, rule, new Precondition.AbsentSince(0), false, false, spelling);
+    NamespaceRecord created =
+        commands
+            .untilDecided(context, command, NamespaceOutcome.NamespacePut.class)
+            .outcome()
+            .namespace();
+    // Another client may have used it already, so take the record and its mark from one view.
+    return state.readLocal(view -> {
+      NamespaceRecord applied = view.table(NamespaceRecord.TABLE).get(created.key());
+      return outlook.listed(view, applied == null ? created : applied);
+    });
   }
 
   /** Returns the rule that {@link #put} would store. The read is linearizable. */
@@ -363,8 +424,15 @@ public final class NamespaceService {
    * @param dryRun whether to return or throw what the change would, and change nothing
    * @param immediateRetention whether a shorter retention takes effect without the wait
    * @param omitted the safeguards that the request left out, so that their stored values stay
+   * @param spelling the Redis key for which the namespace is created; else empty
    */
-  public record Options(boolean dryRun, boolean immediateRetention, Set<Safeguard> omitted) {
+  public record Options(
+      boolean dryRun, boolean immediateRetention, Set<Safeguard> omitted, String spelling) {
+
+    /** Creates the options of a request that is not for a new Redis key. */
+    public Options(boolean dryRun, boolean immediateRetention, Set<Safeguard> omitted) {
+      this(dryRun, immediateRetention, omitted, "");
+    }
 
     /** Creates the options of a request that states every field. */
     public Options(boolean dryRun, boolean immediateRetention) {

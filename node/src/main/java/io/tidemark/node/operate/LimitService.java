@@ -4,6 +4,7 @@ import io.tidemark.core.document.RefRecord;
 import io.tidemark.core.limit.LimitCommand;
 import io.tidemark.core.limit.LimitOutcome;
 import io.tidemark.core.limit.TableLimits;
+import io.tidemark.core.namespace.SecondSpellings;
 import io.tidemark.core.state.HistoryLimits;
 import io.tidemark.core.state.IdempotencyBatch;
 import io.tidemark.core.state.TableId;
@@ -39,10 +40,15 @@ public final class LimitService {
   /** Changes limits for the whole cluster. */
   public Status set(RequestContext context, LimitCommand.SetLimits change) {
     var set = commands.untilProposed(context, change, LimitOutcome.LimitsSet.class).outcome();
-    return state.readLocal(view -> status(view, set.limits()));
+    return state.readLocal(view -> status(view, set.limits(), change.secondSpellings()));
   }
 
   static Status status(View view, HistoryLimits limits) {
+    return status(view, limits, false);
+  }
+
+  /** A change may not be applied on this node yet, so its effects are passed in. */
+  private static Status status(View view, HistoryLimits limits, boolean spellingsAllowed) {
     return new Status(
         limits,
         TableLimits.used(view, RefRecord.TABLE),
@@ -54,20 +60,23 @@ public final class LimitService {
             .map(table ->
                 new TableUse(
                     table.name(), TableLimits.used(view, table), TableLimits.limit(view, table)))
-            .toList());
+            .toList(),
+        spellingsAllowed || SecondSpellings.areAllowed(view));
   }
 
   /**
    * The limits in effect, and how many records of each kind are stored.
    *
    * @param tables the other capped tables
+   * @param secondSpellings whether a second spelling of a Redis key may become a counter
    */
   public record Status(
       HistoryLimits limits,
       long documents,
       long transactions,
       long idempotencyRecords,
-      List<TableUse> tables) {}
+      List<TableUse> tables,
+      boolean secondSpellings) {}
 
   /** The rows of a table, and the number at which it stops growing. */
   public record TableUse(String name, long used, long limit) {}

@@ -7,6 +7,7 @@ import io.tidemark.core.command.RejectionReason;
 import io.tidemark.core.event.EventRecord;
 import io.tidemark.core.event.EventRules;
 import io.tidemark.core.fault.LaterLevelException;
+import io.tidemark.core.namespace.SecondSpellings;
 import io.tidemark.core.state.ReadableTable;
 import io.tidemark.core.state.Transition;
 import io.tidemark.core.value.FeatureLevel;
@@ -62,6 +63,7 @@ public final class IncarnationRules {
     transition.makeCurrent(node, number);
     int levelBefore = transition.featureLevel();
     raiseFeatureLevel(transition);
+    SecondSpellings.allowIfNew(transition, levelBefore);
     if (levelBefore < FeatureLevel.ENTRY_CLOCKS
         && transition.featureLevel() >= FeatureLevel.ENTRY_CLOCKS) {
       transition.reportClock(node, envelope.clockMillis()); // The entry's clocks apply now.
@@ -81,6 +83,7 @@ public final class IncarnationRules {
     }
     int levelBefore = transition.featureLevel();
     transition.raiseFeatureLevel(command.level());
+    SecondSpellings.allowIfNew(transition, levelBefore);
     if (transition.isCurrent(envelope)) {
       transition.reportClock(envelope.proposer(), envelope.clockMillis());
     }

@@ -12,10 +12,25 @@ public sealed interface LimitCommand extends Command {
     return FeatureLevel.HISTORY_LIMITS;
   }
 
-  /** Changes the {@link HistoryLimits}. A limit given as {@link #UNCHANGED} keeps its value. */
-  record SetLimits(long documents, long transactions, long idempotencyRecords)
+  /**
+   * Changes the {@link HistoryLimits}. A limit given as {@link #UNCHANGED} keeps its value.
+   *
+   * @param secondSpellings whether to allow second spellings of Redis keys from now on
+   */
+  record SetLimits(
+      long documents, long transactions, long idempotencyRecords, boolean secondSpellings)
       implements LimitCommand {
 
     public static final long UNCHANGED = 0;
+
+    /** Creates a command that changes only the history's limits. */
+    public SetLimits(long documents, long transactions, long idempotencyRecords) {
+      this(documents, transactions, idempotencyRecords, false);
+    }
+
+    @Override
+    public int featureLevel() {
+      return secondSpellings ? FeatureLevel.KEY_SPELLINGS : FeatureLevel.HISTORY_LIMITS;
+    }
   }
 }

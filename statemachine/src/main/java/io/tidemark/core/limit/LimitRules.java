@@ -2,6 +2,7 @@ package io.tidemark.core.limit;
 
 import io.tidemark.core.command.Outcome;
 import io.tidemark.core.command.RejectionReason;
+import io.tidemark.core.namespace.SecondSpellings;
 import io.tidemark.core.state.HistoryLimits;
 import io.tidemark.core.state.OneRow;
 import io.tidemark.core.state.Transition;
@@ -29,6 +30,9 @@ public final class LimitRules {
     }
     if (!next.equals(before)) {
       transition.put(HistoryLimits.TABLE, OneRow.KEY, next);
+    }
+    if (command.secondSpellings()) {
+      SecondSpellings.allow(transition);
     }
     return new LimitOutcome.LimitsSet(next);
   }

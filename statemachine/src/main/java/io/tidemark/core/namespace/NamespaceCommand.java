@@ -14,20 +14,34 @@ public sealed interface NamespaceCommand extends Command {
    *     restored never issued IDs under this name; ignored unless the cluster's floor is exact
    * @param immediateRetention whether a shorter retention takes effect without a {@linkplain
    *     FormerRetention wait}
+   * @param spelling the {@linkplain KeySpelling Redis key} for which it is created; else empty
    */
   record PutNamespace(
       NamespaceName namespace,
       NamespaceRule rule,
       Precondition precondition,
       boolean neverIssued,
-      boolean immediateRetention)
+      boolean immediateRetention,
+      String spelling)
       implements NamespaceCommand {
+
+    /** Creates a command without a spelling. */
+    public PutNamespace(
+        NamespaceName namespace,
+        NamespaceRule rule,
+        Precondition precondition,
+        boolean neverIssued,
+        boolean immediateRetention) {
+      this(namespace, rule, precondition, neverIssued, immediateRetention, "");
+    }
 
     @Override
     public int featureLevel() {
       return Math.max(
           Math.max(rule.featureLevel(), precondition.featureLevel()),
-          immediateRetention ? FeatureLevel.DELAYED_RETENTION : 1);
+          Math.max(
+              immediateRetention ? FeatureLevel.DELAYED_RETENTION : 1,
+              spelling.isEmpty() ? 1 : FeatureLevel.KEY_SPELLINGS));
     }
   }
 

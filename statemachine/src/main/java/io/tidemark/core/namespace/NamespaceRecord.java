@@ -41,14 +41,26 @@ public record NamespaceRecord(
    * @param neverIssued whether an operator asserted that the cluster before a restore never issued
    *     IDs under this name, so that its lines skip no values
    * @param formerTemplates the templates that printed its older IDs, oldest first
+   * @param spelling the only {@linkplain KeySpelling Redis key} that it serves; empty for every key
+   *     that has its name
    */
   public record PastUse(
-      boolean reserved, long closedMillis, boolean neverIssued, List<String> formerTemplates) {
+      boolean reserved,
+      long closedMillis,
+      boolean neverIssued,
+      List<String> formerTemplates,
+      String spelling) {
 
     public static final PastUse NONE = new PastUse(false, 0, false, List.of());
 
     public PastUse {
       formerTemplates = List.copyOf(formerTemplates);
+    }
+
+    /** Creates a record without a spelling. */
+    public PastUse(
+        boolean reserved, long closedMillis, boolean neverIssued, List<String> formerTemplates) {
+      this(reserved, closedMillis, neverIssued, formerTemplates, "");
     }
   }
 
@@ -175,7 +187,9 @@ public record NamespaceRecord(
   }
 
   private NamespaceRecord withReserved(boolean vouched) {
-    PastUse used = new PastUse(true, pastUse.closedMillis(), vouched, pastUse.formerTemplates());
+    PastUse used =
+        new PastUse(
+            true, pastUse.closedMillis(), vouched, pastUse.formerTemplates(), pastUse.spelling());
     return new NamespaceRecord(
         tenant,
         name,

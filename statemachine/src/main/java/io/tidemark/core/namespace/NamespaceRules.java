@@ -84,6 +84,9 @@ public final class NamespaceRules {
       return new NamespaceOutcome.NamespacePut(stored, stored.isUnchanged(transition.view()));
     }
     Rejected unmet = unmet(command.namespace(), command.precondition(), stored);
+    if (unmet == null && !command.spelling().isEmpty()) {
+      unmet = unmetSpelling(transition, envelope.tenant(), command);
+    }
     if (unmet != null) {
       return unmet;
     }
@@ -179,7 +182,12 @@ public final class NamespaceRules {
                 ? NamespaceRecord.firstGeneration(transition.view(), envelope.tenant())
                 : stored.generation() + 1,
             rule,
-            new PastUse(reserved, closedMillis, known || declaredNeverIssued, formerTemplates),
+            new PastUse(
+                reserved,
+                closedMillis,
+                known || declaredNeverIssued,
+                formerTemplates,
+                stored == null ? command.spelling() : stored.pastUse().spelling()),
             /* deleted= */ false,
             ProposalId.of(envelope),
             now,
@@ -187,6 +195,22 @@ public final class NamespaceRules {
     transition.put(NamespaceRecord.TABLE, changed.key(), changed);
     ClosedBooks.recordChange(transition, envelope, ClosedBooks.closingOf(stored), changed);
     return new NamespaceOutcome.NamespacePut(changed, live == null);
+  }
+
+  /** Returns a rejection unless the command creates the namespace that its key is due, or null. */
+  private static @Nullable Rejected unmetSpelling(
+      Transition transition, TenantId tenant, NamespaceCommand.PutNamespace command) {
+    if (!KeySpelling.isValid(command.spelling())) {
+      return unmet("the spelling is not that of a key with a namespace's name");
+    }
+    return switch (new KeySpelling(command.spelling()).home(transition.view(), tenant)) {
+      case KeySpelling.Vacant(NamespaceName name) when name.equals(command.namespace()) -> null;
+      case KeySpelling.Vacant _, KeySpelling.Stored _ ->
+          unmet(
+              "key %s can't create namespace %s"
+                  .formatted(command.spelling(), command.namespace()));
+      case KeySpelling.Refused(String detail) -> unmet(detail);
+    };
   }
 
   /** Returns why open transactions couldn't commit under a new rule, or null. */
@@ -329,8 +353,8 @@ public final class NamespaceRules {
   public static Rejected full() {
     return Rejected.of(
         RejectionReason.STATE_FULL,
-        "the replicated state is at 80 % of its limit of rows; existing namespaces keep working,"
-            + " new ones are refused");
+        "the cluster has reached its limit of namespaces and counters, which is 80 % of its rows;"
+            + " existing ones keep working, so reuse one, or put new ones in another cluster");
   }
 
   /** Returns the kind's name in the API. */
@@ -426,7 +450,9 @@ public final class NamespaceRules {
       return AccessRules.unknownTenant(name); // Deleted while the command was in flight.
     }
     long most = tenant.limits().namespaces();
-    if (most == 0 || countNamespaces(transition, name, most) < most) {
+    // Counting takes a scan, which most tenants can be spared.
+    long ofAll = transition.view().table(NamespaceRecord.TABLE).rows();
+    if (most == 0 || ofAll < most || countNamespaces(transition, name, most) < most) {
       return null;
     }
     return Rejected.of(

@@ -267,6 +267,9 @@ public final class FeatureLevel {
   /** Enables keeping only the newest range of a {@code monotonic} line, and samples of its use. */
   public static final int SAMPLED_LINES = 13;
 
+  /** Enables remembering a Redis key's exact spelling. */
+  public static final int KEY_SPELLINGS = 13;
+
   /**
    * The lowest level at which a node serves: that of the previous release. Only the core must know
    * the levels below it, to replay old logs.

@@ -16,13 +16,16 @@ import org.jspecify.annotations.Nullable;
  * @param idempotencyRecords stored results of requests with an idempotency key
  * @param tenants tenants that are not deleted; older versions omit it
  * @param tables every other table that has a limit, by name; older versions omit it
+ * @param secondSpellings whether a second spelling of a new Redis key is another counter, rather
+ *     than refused; older versions omit it
  */
 public record LimitsReport(
     LimitUse documents,
     LimitUse transactions,
     LimitUse idempotencyRecords,
     @Nullable LimitUse tenants,
-    @Nullable Map<String, LimitUse> tables) {
+    @Nullable Map<String, LimitUse> tables,
+    @Nullable Boolean secondSpellings) {
 
   /** Converts the node's result. */
   public static LimitsReport of(LimitService.Status status) {
@@ -35,7 +38,8 @@ public record LimitsReport(
         new LimitUse(status.transactions(), limits.transactions()),
         new LimitUse(status.idempotencyRecords(), limits.idempotencyRecords()),
         tenants,
-        tables);
+        tables,
+        status.secondSpellings());
   }
 
   /** Returns all reported limits by name. */

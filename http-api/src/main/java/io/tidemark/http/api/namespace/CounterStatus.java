@@ -51,7 +51,11 @@ public record CounterStatus(
   /** Reads a namespace of any kind. Blocks. */
   public static CounterStatus read(
       ServiceSet services, RequestContext context, NamespaceName name, Consistency consistency) {
-    Listed listed = services.namespaces().get(context, name, consistency);
+    return of(services, services.namespaces().get(context, name, consistency), consistency);
+  }
+
+  /** Completes what was read of a namespace. Blocks, unless the read was local. */
+  public static CounterStatus of(ServiceSet services, Listed listed, Consistency consistency) {
     NamespaceRecord stored = listed.namespace();
     SequenceRule sequence = stored.rule().sequence();
     boolean plain = stored.rule().kind() == Kind.SEQUENCE && sequence != null && isPlain(sequence);

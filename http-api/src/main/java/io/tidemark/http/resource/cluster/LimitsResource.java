@@ -46,7 +46,8 @@ final class LimitsResource {
         new LimitCommand.SetLimits(
             requireNonNullElse(body.documents(), UNCHANGED),
             requireNonNullElse(body.transactions(), UNCHANGED),
-            requireNonNullElse(body.idempotencyRecords(), UNCHANGED));
+            requireNonNullElse(body.idempotencyRecords(), UNCHANGED),
+            Boolean.TRUE.equals(body.secondSpellings()));
     return LimitsReport.of(services.open().limits().set(exchange.context(), change));
   }
 }

@@ -13,6 +13,7 @@ import io.swagger.v3.oas.annotations.Parameter;
 import io.swagger.v3.oas.annotations.enums.ParameterIn;
 import io.swagger.v3.oas.annotations.tags.Tag;
 import io.tidemark.access.Permission;
+import io.tidemark.core.namespace.KeySpelling;
 import io.tidemark.core.value.NamespaceName;
 import io.tidemark.http.annotation.Cost;
 import io.tidemark.http.annotation.Errors;
@@ -21,6 +22,7 @@ import io.tidemark.http.annotation.MayReplay;
 import io.tidemark.http.annotation.RequiresPermission;
 import io.tidemark.http.api.namespace.ContinueRequest;
 import io.tidemark.http.api.namespace.ContinuedLine;
+import io.tidemark.http.api.namespace.CounterHome;
 import io.tidemark.http.api.namespace.CounterStatus;
 import io.tidemark.http.api.namespace.DeletedCounter;
 import io.tidemark.http.api.namespace.HoldPage;
@@ -32,6 +34,7 @@ import io.tidemark.http.api.namespace.Resumed;
 import io.tidemark.http.edge.Exchange;
 import io.tidemark.http.edge.IdempotencyKey;
 import io.tidemark.http.edge.Requests;
+import io.tidemark.http.problem.HttpProblems;
 import io.tidemark.http.resource.Services;
 import io.tidemark.node.namespace.NamespaceService.Consistency;
 import io.tidemark.node.namespace.mark.MarkService;
@@ -67,6 +70,30 @@ final class MarksResource {
       @QueryValue(defaultValue = "linearizable") Consistency consistency) {
     return CounterStatus.read(
         services.open(), exchange.context(), Requests.namespace(name), consistency);
+  }
+
+  /**
+   * Get the namespace of a Redis key. Issuer nodes call this for their Redis port.
+   *
+   * @param spelling the key, which has the name in lower case and with dots for colons; the name
+   *     itself if omitted
+   */
+  @Get("/{name}/counter/home")
+  @Cost(Cost.Size.SMALL)
+  @RequiresPermission(value = Permission.READ, or = Permission.ISSUE)
+  @Errors(Code.PRECONDITION_FAILED)
+  CounterHome getCounterHome(
+      Exchange exchange,
+      @PathVariable String name,
+      @QueryValue @Nullable String spelling,
+      @QueryValue(defaultValue = "linearizable") Consistency consistency) {
+    NamespaceName namespace = Requests.namespace(name);
+    String key = Objects.requireNonNullElse(spelling, name);
+    if (!KeySpelling.fold(key).equals(name)) {
+      throw HttpProblems.invalid("spelling", "must differ from the name only in case and colons");
+    }
+    return CounterHome.read(
+        services.open(), exchange.context(), namespace, new KeySpelling(key), consistency);
   }
 
   /** Get what remains of a deleted counter. Issuer nodes call this for their Redis port. */

@@ -130,6 +130,7 @@ final class NamespacesResource {
    * @param dryRun whether to return the response of the change, and change nothing
    * @param immediateRetention whether a shorter retention takes effect at once, not after seven
    *     days
+   * @param spelling the new Redis key that the namespace is for. Issuer nodes send this
    */
   @Put("/{name}")
   @Cost(Cost.Size.SMALL)
@@ -157,11 +158,16 @@ final class NamespacesResource {
       @PathVariable String name,
       @QueryValue(value = "dry_run", defaultValue = "false") boolean dryRun,
       @QueryValue(value = "immediate_retention", defaultValue = "false") boolean immediateRetention,
+      @QueryValue @Nullable String spelling,
       @Body byte[] body) {
     NamespaceName namespace = Requests.namespace(name);
     JsonFields fields = Requests.fields(body);
     var options =
-        new NamespaceService.Options(dryRun, immediateRetention, RuleParser.omitted(fields));
+        new NamespaceService.Options(
+            dryRun,
+            immediateRetention,
+            RuleParser.omitted(fields),
+            Objects.requireNonNullElse(spelling, ""));
     if (!fields.has("kind")) {
       return changed(
           options,
