@@ -48,7 +48,7 @@ cluster_peers() { # as --peers takes them
 
 start_node() { # number
   local redis=() tls=() raft=$((port + 50 + $1))
-  if wants incr || wants counters; then redis=(--redis "127.0.0.1:$(redis_port_of "$1")"); fi
+  if wants incr || wants counters || wants keys; then redis=(--redis "127.0.0.1:$(redis_port_of "$1")"); fi
   if [ -n "$round_trip_micros" ]; then
     start_relay $raft $((port + 43 + $1))
     raft=$((port + 43 + $1))

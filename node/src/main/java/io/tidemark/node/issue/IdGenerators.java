@@ -26,6 +26,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -38,7 +39,8 @@ import org.jspecify.annotations.Nullable;
  *       {@link #ruleChanged} is called after a change was applied. No generator of an older rule
  *       can therefore survive.
  *   <li>A namespace without requests between two sweeps is evicted if it holds nothing, or if too
- *       many other unused namespaces have holdings.
+ *       many other unused namespaces have holdings. Those that hold nothing are also evicted
+ *       whenever there are too many, so a million counters in use don't fill the heap.
  *   <li>A dropped generator is no longer in the map.
  * </ol>
  */
@@ -46,6 +48,9 @@ public final class IdGenerators {
 
   /** The maximum number of unused namespaces whose holdings are kept; each takes a kilobyte. */
   private static final int QUIET_MAX = Math.max(20_000, Caches.ENTRIES_MAX);
+
+  /** How many generators there may be before those that hold nothing are evicted. */
+  static final int CROWDED = Caches.ENTRIES_MAX;
 
   private final IssuingContext context;
   private final Function<NamespaceKey, @Nullable NamespaceRecord> rules;
@@ -60,6 +65,9 @@ public final class IdGenerators {
 
   /** Counts the events that may have changed all rules at once. */
   private final AtomicLong replacements = new AtomicLong();
+
+  /** The number of generators at which the next eviction starts; the maximum while one runs. */
+  private final AtomicInteger evictAt = new AtomicInteger(CROWDED);
 
   private volatile boolean warm;
 
@@ -132,6 +140,7 @@ public final class IdGenerators {
   public @Nullable IdGenerator ofNamespace(NamespaceKey key) {
     InUse known = ofNamespace.get(key);
     while (known == null) {
+      evictIfCrowded();
       long before = replacements.get();
       known = ofNamespace.computeIfAbsent(key, this::create);
       if (dropped) {
@@ -150,6 +159,28 @@ public final class IdGenerators {
       known.used = true; // Written once per sweep, not per request, to avoid contention.
     }
     return known.generator;
+  }
+
+  private void evictIfCrowded() {
+    int limit = evictAt.get();
+    if (ofNamespace.size() < limit || !evictAt.compareAndSet(limit, Integer.MAX_VALUE)) {
+      return;
+    }
+    int room = CROWDED / 8;
+    try {
+      for (Map.Entry<NamespaceKey, InUse> entry : ofNamespace.entrySet()) {
+        if (ofNamespace.size() <= CROWDED - room) {
+          break;
+        }
+        InUse known = entry.getValue();
+        if (known.generator.isIdle() && ofNamespace.remove(entry.getKey(), known)) {
+          known.generator.drop();
+        }
+      }
+    } finally {
+      // If most hold values, the next search must not start with the next request.
+      evictAt.set(Math.max(CROWDED, ofNamespace.size() + room));
+    }
   }
 
   /**
@@ -233,6 +264,7 @@ public final class IdGenerators {
         known.generator.drop();
       }
     }
+    evictAt.set(CROWDED);
   }
 
   /**

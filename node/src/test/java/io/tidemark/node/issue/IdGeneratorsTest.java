@@ -333,6 +333,17 @@ final class IdGeneratorsTest {
     assertTrue(before.isDropped());
   }
 
+  @Test
+  void generatorsThatHoldNothingAreBoundedBetweenSweeps() {
+    NamespaceRecord counter =
+        node.put("counter", SequenceRule.DEFAULT.withMode(SequenceMode.MONOTONIC));
+    IdGenerators many = new IdGenerators(node.context, _ -> counter, 0);
+    for (int i = 0; i < IdGenerators.CROWDED + 100; i++) {
+      assertNotNull(many.ofNamespace(key("k" + i)));
+    }
+    assertTrue(many.inUse() < IdGenerators.CROWDED, many.inUse() + " generators");
+  }
+
   /** Memory is bounded: beyond the limit, values are burned so that the node survives. */
   @Test
   void tooManyIdleGeneratorsAreEvictedEvenIfTheyHoldValues() {

@@ -174,9 +174,7 @@ public final class LineRules {
       RangeHistory.requireNothingFrom(transition.view(), key, first);
     }
     IdRange range = new IdRange(first, first + count * rule.step(), rule.step());
-    boolean sampled =
-        rule.mode() == SequenceMode.MONOTONIC
-            && transition.featureLevel() >= FeatureLevel.SAMPLED_LINES;
+    boolean sampled = isSampled(transition, rule);
     // The first range of a line is always recorded, as evidence that the line was started.
     int kept =
         hasRanges && (purpose == Purpose.HOLDING || line.reservedTotal() == 0)
@@ -316,6 +314,11 @@ public final class LineRules {
     return line;
   }
 
+  private static boolean isSampled(Transition transition, SequenceRule rule) {
+    return rule.mode() == SequenceMode.MONOTONIC
+        && transition.featureLevel() >= FeatureLevel.SAMPLED_LINES;
+  }
+
   private static boolean hasPeriods(NamespaceRecord namespace) {
     SequenceRule rule = namespace.rule().sequence();
     return rule != null && rule.resets();
@@ -331,6 +334,13 @@ public final class LineRules {
       TimeWindow period) {
     if (stored != null) {
       return stored;
+    }
+    // A counter that was seeded before the state filled up must be able to start.
+    if (isSampled(transition, rule)
+        && !rule.resets()
+        && !rule.hasSeriesLines()
+        && transition.hasHeadroom()) {
+      return fresh(transition, key, namespace, period);
     }
     // When the state is nearly full, a new period's line must replace one that can be deleted.
     return transition.isNearlyFull() && PeriodRules.deletable(transition, key, rule) == null

@@ -362,6 +362,11 @@ public final class Transition {
     return rows >= before.rowsMax() / 5 * 4;
   }
 
+  /** Returns whether those tables have used less than 90 % of their limit. */
+  public boolean hasHeadroom() {
+    return rows < before.rowsMax() / 10 * 9;
+  }
+
   /** Returns whether those tables have used half of their limit. */
   public boolean isHalfFull() {
     return rows >= before.rowsMax() / 2;

@@ -132,6 +132,31 @@ final class LineRulesTest {
     }
 
     @Test
+    void atTheLimitOfRowsACounterThatExistsCanStartButNoNewOne() {
+      cluster.changeFeatureLevel(FeatureLevel.SAMPLED_LINES);
+      SequenceRule monotonic = SequenceRule.DEFAULT.withMode(SequenceMode.MONOTONIC);
+      NamespaceRecord seeded = n1.put("seeded", monotonic.withStart(7));
+      for (int i = 0; cluster.cluster().rows() < 39; i++) {
+        n1.put("other" + i, monotonic);
+      }
+      cluster.fillUpButForOneRow();
+      n1.put("last", monotonic);
+
+      cluster.assertRejectedWithoutTrace(
+          RejectionReason.STATE_FULL,
+          () ->
+              n1.propose(
+                  new NamespaceCommand.PutNamespace(
+                      new NamespaceName("new"),
+                      NamespaceRule.of(monotonic),
+                      Precondition.none(),
+                      false,
+                      false)));
+      assertEquals(new IdRange(7, 8, 1), n1.reserve(seeded, 1));
+      assertEquals(new IdRange(8, 9, 1), n1.reserve(seeded, 1));
+    }
+
+    @Test
     void anUnknownNamespaceIsRefused() {
       Command unknown =
           TestCommands.reserveRange(new NamespaceName("nobody"), 1, PeriodLabel.NONE, 1, 1);

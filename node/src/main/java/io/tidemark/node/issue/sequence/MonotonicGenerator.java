@@ -158,6 +158,11 @@ public final class MonotonicGenerator implements IdGenerator {
   }
 
   @Override
+  public boolean isIdle() {
+    return !replenishment.isInFlight();
+  }
+
+  @Override
   public boolean isStale() {
     return stale;
   }
