@@ -37,7 +37,7 @@ final class ClusterLimitsTest extends SharedServer {
     ok(patch("{\"documents\":10,\"transactions\":20,\"idempotency_records\":30}"));
     assertEquals(
         "{\"documents\":{\"used\":1,\"limit\":10},\"transactions\":{\"used\":2,\"limit\":20},"
-            + "\"idempotency_records\":{\"used\":3,\"limit\":30}}",
+            + "\"idempotency_records\":{\"used\":3,\"limit\":30},\"second_spellings\":true}",
         ((ObjectNode) server.get(PATH).json()).remove(List.of("tenants", "tables")).toString());
     assertEquals(200, patch("{\"documents\":5000000000,\"idempotency_records\":7}").status());
     assertEquals(
@@ -47,6 +47,8 @@ final class ClusterLimitsTest extends SharedServer {
         List.of("{\"documents\":0}", "{\"transactions\":1000000000001}", "{\"refs\":5}")) {
       assertProblem(patch(invalid), 422, "request_invalid");
     }
+    assertProblem(patch("{\"second_spellings\":false}"), 422, "request_invalid");
+    assertEquals(200, patch("{\"second_spellings\":true}").status());
   }
 
   @Test
