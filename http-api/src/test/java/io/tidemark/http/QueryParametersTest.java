@@ -213,9 +213,9 @@ final class QueryParametersTest extends SharedServer {
   private static boolean isLaterName(JsonNode operation, String name) {
     return name.matches(
         switch (group(operation)) {
-          case "numbering" -> "closed_through|overwrite|immediate_retention";
+          case "numbering" -> "closed_through|overwrite|immediate_retention|spelling";
           case "Files" -> "overwrite";
-          case "Cluster" -> "step_limit|time|pattern|skip_bound";
+          case "Cluster" -> "step_limit|time|pattern|skip_bound|second_spellings";
           case "Access" -> "claims|search|state|to|page_size|include_deleted";
           default -> "";
         });

@@ -220,11 +220,11 @@ public final class QueryParameters implements QueryCheck {
     private static final Map<String, Set<String>> LATER_NAMES =
         Map.of(
             ISSUING_GROUP,
-            Set.of("closed_through", "overwrite", "immediate_retention"),
+            Set.of("closed_through", "overwrite", "immediate_retention", "spelling"),
             "Files",
             Set.of("overwrite"),
             "Cluster",
-            Set.of("step_limit", "time", "pattern", "skip_bound"),
+            Set.of("step_limit", "time", "pattern", "skip_bound", "second_spellings"),
             "Access",
             Set.of("claims", "search", "state", "to", "page_size", "include_deleted"));
 
