@@ -6,9 +6,9 @@ import io.tidemark.core.command.Command;
 import io.tidemark.core.command.Outcome;
 import io.tidemark.core.limit.LimitCommand.SetLimits;
 import io.tidemark.core.limit.LimitOutcome.LimitsSet;
-import io.tidemark.core.namespace.SecondSpellings;
 import io.tidemark.core.state.HistoryLimits;
 import io.tidemark.core.state.OneRow;
+import io.tidemark.core.state.SecondSpellings;
 
 /** Encodes the limits of the history, and their command and outcome. */
 final class LimitEncoding {

@@ -2,9 +2,9 @@ package io.tidemark.core.limit;
 
 import io.tidemark.core.command.Outcome;
 import io.tidemark.core.command.RejectionReason;
-import io.tidemark.core.namespace.SecondSpellings;
 import io.tidemark.core.state.HistoryLimits;
 import io.tidemark.core.state.OneRow;
+import io.tidemark.core.state.SecondSpellings;
 import io.tidemark.core.state.Transition;
 
 /**

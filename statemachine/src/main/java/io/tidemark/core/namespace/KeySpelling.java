@@ -1,5 +1,6 @@
 package io.tidemark.core.namespace;
 
+import io.tidemark.core.state.SecondSpellings;
 import io.tidemark.core.state.View;
 import io.tidemark.core.value.NamespaceKey;
 import io.tidemark.core.value.NamespaceName;

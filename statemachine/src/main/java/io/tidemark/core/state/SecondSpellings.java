@@ -1,15 +1,11 @@
-package io.tidemark.core.namespace;
+package io.tidemark.core.state;
 
-import io.tidemark.core.state.OneRow;
-import io.tidemark.core.state.TableId;
-import io.tidemark.core.state.Transition;
-import io.tidemark.core.state.View;
 import io.tidemark.core.value.FeatureLevel;
 
 /**
- * Records that a second {@linkplain KeySpelling spelling} of a key may become a counter. An
- * upgraded cluster lacks this row until an operator opts in, because its applications may rely on
- * all spellings being one counter.
+ * Records that a second spelling of a Redis key may become a counter. An upgraded cluster lacks
+ * this row until an operator opts in, because its applications may rely on all spellings being one
+ * counter.
  */
 public record SecondSpellings() {
 
@@ -29,7 +25,7 @@ public record SecondSpellings() {
   public static void allowIfNew(Transition transition, int levelBefore) {
     if (levelBefore == FeatureLevel.GENESIS
         && transition.featureLevel() >= FeatureLevel.KEY_SPELLINGS
-        && transition.view().table(NamespaceRecord.TABLE).rows() == 1) {
+        && transition.cluster().nextNamespaceNumber() == 2) { // Only "default" exists.
       allow(transition);
     }
   }
