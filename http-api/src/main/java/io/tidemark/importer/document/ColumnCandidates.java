@@ -6,28 +6,33 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.Iterator;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Lists the columns that could hold a field, the likeliest first. A heading that names the invoice
  * excludes a general one such as "Date", which excludes one about something else, such as "Order
- * date". A column's position excludes nothing.
+ * date". Neither a column's position nor its empty cells exclude it.
  */
 final class ColumnCandidates {
 
   private static final Pattern COUNTER = Pattern.compile("[1-9]\\d{0,17}");
   private static final Pattern NUMBER = Pattern.compile("-?\\d+(?:[.,]\\d{3})*(?:[.,]\\d+)?");
 
+  /** How many different texts, such as "-" or "pending", may stand for a missing number. */
+  private static final int PLACEHOLDERS_MAX = 3;
+
   private final Header header;
   private final FileOptions options;
   private final IdFormat ids;
   private final RowSample sample;
+  private @Nullable List<Integer> fittingIds;
 
   ColumnCandidates(Header header, FileOptions options, IdFormat ids, RowSample sample) {
     this.header = header;
@@ -38,6 +43,31 @@ final class ColumnCandidates {
 
   /** Returns nothing if no column of a foreign layout fits the template. */
   List<Integer> numbers() {
+    return preferring(likelyNumbers(), i -> !isNamedByUser(i) || isCertain(i));
+  }
+
+  /**
+   * Returns whether a column may have other numbers than the documents', although no candidate
+   * differs from it: the user has named it for another field, or the invoices' column has no IDs.
+   */
+  boolean isDoubtful(int position) {
+    if (!fittingIds().contains(position) || isCertain(position)) {
+      return false;
+    } else if (isHeadedAsNumber(position)) {
+      return isNamedByUser(position) && fittingIds().size() > 1;
+    }
+    return isNamedByUser(position)
+        || header.headed(Headings.DOCUMENT_NUMBER, Headings.KEY).stream()
+            .anyMatch(i -> isAboutInvoices(i) && !fittingIds().contains(i));
+  }
+
+  /** Such a column has the documents' numbers, even if they serve as their refs too. */
+  private boolean isCertain(int position) {
+    return sample.count(position, ids::isUnmistakable) > 0
+        || (has(position, Headings.DOCUMENT_NUMBER) && isAboutInvoices(position));
+  }
+
+  private List<Integer> likelyNumbers() {
     List<Integer> fitting = fittingIds();
     int own = header.find("id");
     if (isOwnLayout()
@@ -73,37 +103,68 @@ final class ColumnCandidates {
             fitting,
             i ->
                 (has(i, Headings.KEY) && Headings.hasPrefix(heading(i)))
-                    || (mayCountRows && varies(i) && !isNamedByUser(i))));
+                    || (isAboutInvoices(i) && !repeats(i))
+                    || (mayCountRows && varies(i))));
   }
 
-  /** Leaves out columns with few IDs, such as one in which credit notes name their invoices. */
+  /** Returns what a question offers: the candidates, and then every other column that fits. */
+  List<Integer> offeredNumbers() {
+    return union(numbers(), fittingIds()).stream()
+        .sorted(Comparator.comparing(this::isNamedByUser))
+        .toList();
+  }
+
+  /** Returns the columns that have IDs, however few of their cells are filled. */
   List<Integer> fittingIds() {
-    Map<Integer, Long> counts = new LinkedHashMap<>();
-    for (int i : header.positions(heading -> !Headings.OTHER_NUMBER.includes(heading))) {
-      if (!has(i, Headings.CANCELLATION)
-          && !has(i, Headings.DOCUMENT_DATE)
-          && !has(i, Headings.DATE)
-          && !has(i, Headings.BOOKING_DATE)) {
-        counts.put(i, sample.count(i, ids::fits));
-      }
+    if (fittingIds == null) {
+      fittingIds = findFittingIds();
     }
+    return fittingIds;
+  }
+
+  private List<Integer> findFittingIds() {
+    List<Integer> possible =
+        header.positions(heading ->
+            Stream.of(
+                    Headings.OTHER_NUMBER,
+                    Headings.CANCELLATION,
+                    Headings.DOCUMENT_DATE,
+                    Headings.DATE,
+                    Headings.BOOKING_DATE)
+                .noneMatch(kind -> kind.includes(heading)));
+    Map<Integer, Long> counts = new HashMap<>();
+    possible.forEach(i -> counts.put(i, sample.count(i, ids::fits)));
     long most = counts.values().stream().max(Long::compare).orElse(0L);
-    counts
-        .entrySet()
-        .removeIf(each ->
-            each.getValue() == 0
-                || (each.getValue() * 2 <= most
-                    && !has(each.getKey(), Headings.DOCUMENT_NUMBER)
-                    && !has(each.getKey(), Headings.NUMBER)));
+    Predicate<Integer> isFull = i -> counts.getOrDefault(i, 0L) * 2 > most;
+    // Beside such IDs, a few others are those that credit notes name.
+    boolean areFound =
+        possible.stream().anyMatch(isFull.and(i -> sample.count(i, ids::isUnmistakable) > 0));
+    List<Integer> kept =
+        those(
+            possible,
+            isFull
+                .or(i -> has(i, Headings.DOCUMENT_NUMBER) || has(i, Headings.NUMBER))
+                .or(i -> !areFound && (isAboutInvoices(i) || !hasOtherValues(i))));
+    Set<Integer> late =
+        sample.matchingLater(those(kept, i -> counts.getOrDefault(i, 0L) == 0), ids::fits);
+    List<Integer> fitting = those(kept, i -> counts.getOrDefault(i, 0L) > 0 || late.contains(i));
     // If the invoice numbers don't fit, the template is wrong, and other plain numbers won't do.
-    if (header.headed(Headings.DOCUMENT_NUMBER).stream()
-        .anyMatch(i -> !counts.containsKey(i) && sample.count(i, IdFormat::hasDigit) > 0)) {
-      counts
-          .keySet()
-          .removeIf(
-              i -> !has(i, Headings.DOCUMENT_NUMBER) && sample.count(i, CopiedText::isDigits) > 0);
-    }
-    return List.copyOf(counts.keySet());
+    return header.headed(Headings.DOCUMENT_NUMBER).stream()
+            .anyMatch(i -> !fitting.contains(i) && sample.count(i, IdFormat::hasDigit) > 0)
+        ? those(
+            fitting,
+            i -> has(i, Headings.DOCUMENT_NUMBER) || sample.count(i, CopiedText::isDigits) == 0)
+        : fitting;
+  }
+
+  /** Recognizes names, notes and amounts, of which some fit by chance. */
+  private boolean hasOtherValues(int position) {
+    return distinct(position, cell -> !ids.fits(cell))
+        > Math.max(PLACEHOLDERS_MAX, distinct(position, ids::fits));
+  }
+
+  private boolean isAboutInvoices(int position) {
+    return Headings.mentionsInvoice(heading(position));
   }
 
   boolean isHeadedAsNumber(int position) {
@@ -113,7 +174,18 @@ final class ColumnCandidates {
   }
 
   private boolean varies(int position) {
-    return sample.cells(position).filter(ids::fits).distinct().count() > 1;
+    return distinct(position, ids::fits) > 1;
+  }
+
+  /** Recognizes a year, a type or a line's number. A zero may stand for a missing number. */
+  private boolean repeats(int position) {
+    Predicate<String> isId = cell -> !cell.equals("0") && ids.fits(cell);
+    long count = sample.count(position, isId);
+    return count > 0 && distinct(position, isId) * 2 <= count;
+  }
+
+  private long distinct(int position, Predicate<String> test) {
+    return sample.cells(position).filter(test).distinct().count();
   }
 
   private boolean countsUp(int position) {
@@ -271,7 +343,8 @@ final class ColumnCandidates {
 
   private boolean isNamedByUser(int position) {
     return Stream.of(Column.values())
-        .anyMatch(column -> heading(position).equalsIgnoreCase(options.heading(column)));
+        .flatMap(column -> Stream.ofNullable(options.heading(column)))
+        .anyMatch(heading -> header.find(heading) == position);
   }
 
   private boolean has(int position, Headings kind) {

@@ -114,13 +114,18 @@ final class ColumnChoice {
   /** No row can be read without its number, so this question refuses even a comparison. */
   private int id() {
     List<Integer> numbers = candidates.numbers();
-    if (disagreement(numbers, this::isOtherId, _ -> true).isPresent()) {
-      throw new UnreadableFileException(
-          "has several columns whose cells fit the namespace's IDs (%s); choose one with --column id=HEADING"
-              .formatted(header.quoted(numbers)),
-          question(Column.ID, numbers));
-    }
     int id = numbers.isEmpty() ? idByHeading() : numbers.getFirst();
+    if (candidates.isDoubtful(id)
+        || disagreement(numbers, this::isOtherId, _ -> true).isPresent()) {
+      List<Integer> offered = candidates.offeredNumbers();
+      throw new UnreadableFileException(
+          offered.size() > 1
+              ? "has several columns whose cells fit the namespace's IDs (%s); choose one with --column id=HEADING"
+                  .formatted(header.quoted(offered))
+              : "has only the column %s whose cells fit the namespace's IDs, but these may be other numbers; check the template, or name the documents' column with --column id=HEADING"
+                  .formatted(header.quoted(offered)),
+          question(Column.ID, offered));
+    }
     if (isHeaderADocument(id)) {
       throw noHeader();
     }

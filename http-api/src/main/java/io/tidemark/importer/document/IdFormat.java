@@ -37,15 +37,19 @@ public final class IdFormat {
   /** The distance between consecutive IDs; 0 if their text doesn't show their order. */
   private final long step;
 
+  /** Whether the template has letters of its own, as in INV-0031. */
+  private final boolean hasFixedLetters;
+
   /** Each row asks several questions about its ID. */
   private String latestText = "";
 
   private Optional<TypedIds.Match> latestMatch = Optional.empty();
 
-  private IdFormat(String kind, @Nullable TypedIds typed, long step) {
+  private IdFormat(String kind, @Nullable TypedIds typed, long step, boolean hasFixedLetters) {
     this.kind = kind;
     this.typed = typed;
     this.step = step;
+    this.hasFixedLetters = hasFixedLetters;
   }
 
   /** Returns the format of a namespace's IDs. */
@@ -56,7 +60,14 @@ public final class IdFormat {
         (kind.equals("sequence") || kind.startsWith("snowflake"))
             ? new TypedIds(templates(namespace.sequence()), _ -> Optional.empty())
             : null,
-        (kind.equals("sequence") && !isOpaque(namespace)) ? step(namespace.sequence()) : 0);
+        (kind.equals("sequence") && !isOpaque(namespace)) ? step(namespace.sequence()) : 0,
+        hasFixedLetters(namespace.sequence()));
+  }
+
+  private static boolean hasFixedLetters(Namespace.@Nullable SequenceSettings rule) {
+    String template = rule == null ? null : rule.template();
+    return template != null
+        && template.replaceAll("\\{[^}]*}", "").chars().anyMatch(Character::isLetter);
   }
 
   private static long step(Namespace.@Nullable SequenceSettings rule) {
@@ -94,6 +105,11 @@ public final class IdFormat {
 
   boolean fitsExactly(String text) {
     return typed == null ? fits(text) : match(text).filter(id -> id.id().equals(text)).isPresent();
+  }
+
+  /** Returns whether the text is an ID that no order or other number would resemble by chance. */
+  boolean isUnmistakable(String text) {
+    return hasFixedLetters && fitsExactly(text);
   }
 
   /** Returns the period, series and date that the ID prints. */

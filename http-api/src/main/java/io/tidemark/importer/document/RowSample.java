@@ -7,7 +7,9 @@ import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The first rows that {@code --where} keeps, and access to the rest. */
@@ -67,6 +69,17 @@ final class RowSample {
     Predicate<String> isValue = cell -> !ChosenColumns.NULLS.contains(cell);
     try (Stream<TableRow> all = cells(position).anyMatch(isValue) ? rows.stream() : wholeTable()) {
       return cells(all, position).filter(isValue).limit(ROWS_MAX).anyMatch(test);
+    }
+  }
+
+  /** Returns those of the columns that have such a cell, if the table is longer than the sample. */
+  Set<Integer> matchingLater(List<Integer> positions, Predicate<String> test) {
+    if (isComplete || positions.isEmpty()) {
+      return Set.of();
+    }
+    try (Stream<TableRow> all = wholeTable()) {
+      return all.flatMap(row -> positions.stream().filter(i -> test.test(row.text(i))))
+          .collect(Collectors.toSet());
     }
   }
 

@@ -7,12 +7,14 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.tidemark.http.api.file.SuggestedOption;
 import io.tidemark.importer.table.UnreadableFileException;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The order of a file's columns never decides what is imported. */
 final class ColumnChoiceTest {
@@ -27,10 +29,10 @@ final class ColumnChoiceTest {
             .collect(Collectors.joining("\n")));
   }
 
-  private static List<String> answers(String text) throws Exception {
+  private static List<String> answers(String text, String... options) throws Exception {
     SuggestedOption question;
     try {
-      question = ReadFile.of(PLAIN, text).findings().remedies().getFirst();
+      question = ReadFile.of(PLAIN, text, options).findings().remedies().getFirst();
     } catch (UnreadableFileException e) {
       question = e.remedy().getFirst();
     }
@@ -187,6 +189,130 @@ final class ColumnChoiceTest {
     ReadFile file = ReadFile.of(PLAIN, "No,Created,Tax point\n7,2025-12-30,2026-01-02");
 
     assertTrue(file.warnings().getFirst().contains("'Tax point'"));
+  }
+
+  /** Returns orders 11 to 20, of which four have an invoice. */
+  private static List<String> orders(String header, String missing) {
+    List<Integer> invoiced = List.of(12, 15, 16, 19);
+    return inBothOrders(
+        IntStream.rangeClosed(11, 20)
+            .mapToObj(order ->
+                order + "," + (invoiced.contains(order) ? 21 + invoiced.indexOf(order) : missing))
+            .collect(Collectors.joining("\n", header + "\n", "")));
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "Invoice ID",
+        "_wcpdf_invoice_number",
+        "Tax invoice no",
+        "Receipt number",
+        "Rechnungs-ID",
+        "Číslo faktury"
+      })
+  void aSparseColumnIsACandidateAndTheColumnOfTheRefsIsNone(String heading) throws Exception {
+    for (String text : orders("Order," + heading, "")) {
+      assertEquals(
+          List.of("21 12", "22 15", "23 16", "24 19"),
+          ReadFile.of(PLAIN, text, "column ref=order").documents());
+    }
+    for (String missing : List.of("", "-", "0", "pending", "NULL")) {
+      for (String text : orders("Order," + heading, missing)) {
+        assertEquals(Set.of("id=Order", "id=" + heading), Set.copyOf(answers(text)), text);
+      }
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "'Number,Tax invoice no', id=Tax invoice no",
+    "'No,Invoice ID', id=Invoice ID",
+    "'id,Lasku', id=Lasku"
+  })
+  void aGeneralHeadingDoesNotHideTheInvoices(String header, String answer) throws Exception {
+    for (String text : orders(header, "")) {
+      assertTrue(answers(text).contains(answer), text);
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          Order,Lasku / 11, / 12, | ref=Order | id=Order
+          Order,Lasku / 11,L-21 / 12, | transaction=Order | id=Order
+          Order,Invoice no / 11, / 12, | date= | id=Order
+          Order,Invoice ID / 11,INV-21 / 12, | date= | id=Order
+          Number,Lasku / 11,21 / 12, / 13, | ref=Number | id=Lasku id=Number
+          Document,Lasku / 11,21 / 12, / 13, | ref=Document | id=Lasku id=Document
+          """)
+  void aColumnThatMayHaveOtherNumbersIsAQuestion(String rows, String column, String answers)
+      throws Exception {
+    for (String text : inBothOrders(rows)) {
+      assertEquals(List.of(answers.split(" ")), answers(text, "column " + column), text);
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          Invoice no,Order / 7,81 | Invoice no
+          Number,Customer / 7,Oak | Number
+          id,Customer / 7,Oak | id
+          """)
+  void theNumbersMayServeAsRefsToo(String rows, String heading) throws Exception {
+    for (String text : inBothOrders(rows)) {
+      assertEquals(List.of("7 7"), ReadFile.of(PLAIN, text, "column ref=" + heading).documents());
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "Lasku,Asiakas / 1,Oak / 2,1881 / 3,Elm / 4,Ash / 5,Fir",
+        "Lasku,Summa / 1,9.50 / 2,100 / 3,7.25 / 4,1.10 / 5,2.20",
+        "Invoice no,Order / 1, / 2,81 / 3, / 4, / 5,",
+        "Number,Order / 1, / 2,81 / 4, / 5, / 6,",
+        "Number,Invoice year / 7,2026 / 8,2026 / 9,2026 / 10,2026 / 11,2026"
+      })
+  void aFewCellsThatFitAreNoQuestionIfTheEvidenceExcludesThem(String rows) throws Exception {
+    for (String text : inBothOrders(rows)) {
+      assertEquals(5, ReadFile.of(PLAIN, text).documents().size(), text);
+    }
+  }
+
+  @Test
+  void aTemplateWithLettersTellsItsIdsFromThoseThatTheyName() throws Exception {
+    for (String text : inBothOrders("Name,Origin / F2026-002, / F2026-003,F2025-001")) {
+      assertEquals(
+          List.of("F2026-002 F2026-002", "F2026-003 F2026-003"),
+          ReadFile.of(ReadFile.YEARLY, text, "column ref=Name").documents());
+    }
+  }
+
+  @Test
+  void invoicesThatBeginAfterTheFirstRowsCount() throws Exception {
+    String text =
+        IntStream.range(1_000, 1_600)
+            .mapToObj(order -> order + ",")
+            .collect(Collectors.joining("\n", "Order,Lasku\n", "\n1600,21"));
+
+    assertEquals(List.of("id=Order", "id=Lasku"), answers(text));
+    assertEquals(List.of("21 1600"), ReadFile.of(PLAIN, text, "column ref=Order").documents());
+  }
+
+  @Test
+  void aQuestionOffersEveryColumnThatFits() throws Exception {
+    assertEquals(
+        List.of("id=factura_id", "id=plazo"),
+        answers("plazo,factura_id\n30,1\n30,2" + "\n30,".repeat(9)));
+    assertEquals(
+        List.of("id=Invoice no", "id=Document no", "id=Order"),
+        answers("Order,Invoice no,Document no\n81,7,9"));
   }
 
   @Test
