@@ -29,6 +29,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Checks all rows of a file, among themselves and against the register, and writes nothing. */
 final class ImportPlan {
@@ -90,13 +91,17 @@ final class ImportPlan {
       IdFormat ids = IdFormat.of(namespace);
       DocumentFile file = DocumentFile.of(table, options, ids, limits, findings);
       List<DocumentRow> rows = ImportedRefs.check(merged(file, ids), file, options, findings);
-      preview = Previews.of(rows);
       int done = 0;
       for (ImportBatch batch : ImportBatch.split(rows)) {
         checkBatch(batch);
         done += batch.rows().size();
         listener.checked(done, rows.size());
       }
+      preview =
+          Previews.of(
+              rows,
+              respelled()
+                  .collect(Collectors.toMap(each -> each.row().row(), each -> each.place().id())));
       warnOfRespelledIds();
       warnOfMixedTypes(file, rows);
       checked.sort(ASCENDING);
@@ -238,9 +243,12 @@ final class ImportPlan {
     }
   }
 
+  private Stream<Checked> respelled() {
+    return checked.stream().filter(each -> !each.row().id().equals(each.place().id()));
+  }
+
   private void warnOfRespelledIds() {
-    List<Checked> respelled =
-        checked.stream().filter(each -> !each.row().id().equals(each.place().id())).toList();
+    List<Checked> respelled = respelled().toList();
     if (!respelled.isEmpty()) {
       Checked first = respelled.getFirst();
       findings.warn(

@@ -6,6 +6,7 @@ import io.tidemark.http.api.file.ImportPreview;
 import io.tidemark.importer.document.DocumentRow;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -17,8 +18,12 @@ final class Previews {
 
   private Previews() {}
 
-  /** Returns the preview of documents that are in the file's order. */
-  static ImportPreview of(List<DocumentRow> rows) {
+  /**
+   * Returns the preview of documents that are in the file's order.
+   *
+   * @param respelled by row, the IDs that are recorded in another spelling than the file's
+   */
+  static ImportPreview of(List<DocumentRow> rows, Map<Integer, String> respelled) {
     List<DocumentRow> dated = rows.stream().filter(row -> !row.date().isEmpty()).toList();
     Optional<DocumentRow> earliest = dated.stream().min(Comparator.comparing(Previews::day));
     Optional<DocumentRow> latest = dated.stream().max(Comparator.comparing(Previews::day));
@@ -27,6 +32,7 @@ final class Previews {
                 earliest,
                 latest,
                 rows.reversed().stream().findFirst(),
+                rows.stream().filter(row -> respelled.containsKey(row.row())).findFirst(),
                 rows.stream().filter(DocumentRow::isCancelled).findFirst(),
                 rows.stream().filter(row -> !row.isCancelled()).findFirst())
             .flatMap(Optional::stream);
@@ -35,7 +41,7 @@ final class Previews {
             .distinct()
             .limit(ROWS_MAX)
             .sorted(Comparator.comparingInt(DocumentRow::row))
-            .map(Previews::shown)
+            .map(row -> shown(row, respelled.getOrDefault(row.row(), row.id())))
             .toList(),
         rows.size(),
         earliest.map(Previews::day).orElse(null),
@@ -47,10 +53,10 @@ final class Previews {
     return row.date().substring(0, Math.min(row.date().length(), DAY_LENGTH));
   }
 
-  private static ImportPreview.PreviewRow shown(DocumentRow row) {
+  private static ImportPreview.PreviewRow shown(DocumentRow row, String id) {
     return new ImportPreview.PreviewRow(
         row.row(),
-        row.id(),
+        id,
         emptyToNull(row.ref()),
         emptyToNull(row.date()),
         emptyToNull(row.state()),

@@ -101,6 +101,15 @@ final class ImportAdviceTest extends RegisterServer {
   }
 
   @Test
+  void thePreviewShowsAMistypedIdAsItIsRecorded() throws Exception {
+    gapless("a", "S{seq:4}");
+
+    assertEquals(
+        List.of("S0003", "S0004"),
+        each(dryRun("id,ref\nS0003,a\nS00O4,b").at("/preview/rows"), "id"));
+  }
+
+  @Test
   void thePreviewHasTheRowsInWhichAMistakeWouldShow() throws Exception {
     gapless("a", "N{seq:2}");
     Map<Integer, String> odd =

@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
  * What was read from a file, for the user to compare with it. Empty if the file is unreadable.
  *
  * @param rows up to ten documents in the file's order: the first ones, the last one, those with the
- *     first and last date, and the first cancelled and uncancelled one
+ *     first and last date, and the first respelled, cancelled and uncancelled one
  * @param documents the number of documents in the file
  * @param firstDate the earliest day among them, such as 2026-01-31; null if none has a date
  * @param lastDate the latest day
@@ -28,7 +28,7 @@ public record ImportPreview(
    * A document as it was read. What the file doesn't give is null.
    *
    * @param row the line on which it begins, from 1
-   * @param id as written
+   * @param id as it is recorded; as written if its row is refused
    * @param ref the application's key
    * @param date a day, or a time with its offset
    * @param state a new document without one is imported as issued
