@@ -230,7 +230,8 @@ final class TemplateParser {
           "is a 12-hour clock or counts from 1, so that two hours could look the same; write HH";
       case 'L', 'E', 'e', 'c', 'G', 'q' ->
           "depends on a language or a region; write numbers: yyyy, MM, dd, HH, DDD, YYYY, ww or Q";
-      case 'm', 's', 'S', 'n', 'N', 'A' ->
+      case 'm' -> "is the minute, which is finer than any period; write MM for the month";
+      case 's', 'S', 'n', 'N', 'A' ->
           "is finer than any period; a sequence resets at most once an hour";
       case 'X', 'x', 'Z', 'z', 'O', 'V', 'v' ->
           "is a zone or an offset; a period has one label, also the hour that is repeated when"

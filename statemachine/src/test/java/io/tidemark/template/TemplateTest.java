@@ -194,6 +194,7 @@ class TemplateTest {
         "{date:yyyyMd}-{seq}           | DAILY  | M and d vary in width",
         "{date:yyyyMMddE}-{seq}        | DAILY  | depends on a language",
         "{date:yyyyMMddHHmm}-{seq}     | HOURLY | finer than any period",
+        "{date:yyyy-mm}-{seq}          | MONTHLY | write MM for the month",
         "{date:yyyyMMddHHXX}-{seq}     | HOURLY | a zone or an offset",
         "{date:yyyy[MM]}-{seq}         | MONTHLY| '[' can't be part",
         "{date:yyyy'MM}-{seq}          | MONTHLY| a quote is not closed",
