@@ -40,7 +40,7 @@ import picocli.CommandLine.Spec;
       "  mode            range (default), monotonic or gapless",
       "  start           The first value (1)",
       "  step            The increment (1)",
-      "  max             The last value, inclusive (the 63-bit limit)",
+      "  max             The last value, inclusive (at most 2^63 - 1 - 10^9)",
       "  range_size_min  The fewest values a busy node reserves at once (100)",
       "  range_size_max  The most values a node reserves at once (10000000)",
       "  template        The ID format, such as INV-{seq:6} (a decimal number)",

@@ -116,7 +116,7 @@ public record Namespace(
    * @param mode how a sequence is issued
    * @param start the first value
    * @param step the increment between values
-   * @param max the last value; null for the 63-bit maximum
+   * @param max the last value; null for the largest, 2^63 - 1 - 10^9
    * @param rangeSizeMin the smallest range that a busy node reserves
    * @param rangeSizeMax the largest range that a busy node reserves
    * @param template the format of the IDs; null for plain decimal numbers

@@ -39,7 +39,7 @@ import org.jspecify.annotations.Nullable;
  * @param mode how a sequence is issued, by default {@code range}
  * @param start the first value, by default 1
  * @param step the increment between values, by default 1
- * @param max the last value; null for the 63-bit maximum
+ * @param max the last value; null for the largest, 2^63 - 1 - 10^9
  * @param template the format of the IDs; null for plain decimal numbers
  * @param reset how often the sequence resets
  * @param zone the time zone of the periods and of documents' dates
