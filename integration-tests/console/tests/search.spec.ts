@@ -25,6 +25,25 @@ test('an ID shows its kind and its time', async ({ page }) => {
   );
 });
 
+test('a snowflake shows its namespace, time and node, and every layout that fits', async ({ page }) => {
+  const epoch = Date.parse('2020-01-01T00:00:00Z');
+  const [name, twin] = [unique('flakes'), unique('twin')];
+  await api(`PUT /v1/namespaces/${name}`, { kind: 'snowflake', layout: { epoch: new Date(epoch) } });
+  const { id } = await api<{ id: string }>('POST /generate', { namespace: name });
+  const created = new Date(epoch + Number(BigInt(id) >> 22n));
+  const found = page.locator('main section:visible');
+  await search(page, id);
+  await expect(fact(found, 'Namespace')).toHaveText(name);
+  await expect(fact(found, 'Time in the ID')).toHaveText(created.toISOString().slice(0, 19).replace('T', ' '));
+  await expect(fact(found, 'Node')).toHaveText('n1');
+
+  await api(`PUT /v1/namespaces/${twin}`, { kind: 'snowflake', layout: { epoch: new Date(epoch - 1000) } });
+  await search(page, `"${id}"`);
+  await expect(fact(found, 'Namespace')).toHaveText([name, twin]);
+  await expect(found.first()).toContainText('Several layouts fit');
+  await screenshot(page, 'search-snowflake');
+});
+
 test('an invoice is found by its number and by its ref, with its state, issuer and events', async ({ page }) => {
   const invoice = `INV-${await invoiceYear()}-000224`;
   for (const text of [invoice, '224', 'invoice 224', 'order-9004', 'ORDER-9004']) {

@@ -72,7 +72,7 @@ function results({ query, matches, events, complete }, context) {
 }
 
 /**
- * Names the other documents, because a number such as 31 exists in every year.
+ * Names the other documents, because a number such as 31 exists in every year. A snowflake's other layouts are unfolded.
  * @param {SearchMatch[]} others
  * @param {Context} context
  */
@@ -81,7 +81,7 @@ function otherMatches(others, context) {
     .flatMap((each) => each.document?.id ?? each.transaction?.id ?? each.number?.id ?? [])
     .slice(0, 3);
   return html`
-    <details>
+    <details ?open=${others.some((each) => each.type === 'id' && each.reading?.worker != null)}>
       <summary>${counted(others.length, 'other match', 'other matches')}${named.map((id) => html` · ${code(id)}`)}</summary>
       <div class="stack">${others.map((each) => match(each, context))}</div>
     </details>`;

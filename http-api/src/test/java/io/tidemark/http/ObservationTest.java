@@ -60,7 +60,14 @@ final class ObservationTest extends SharedServer {
           Optional.empty());
 
   private static final Reading SNOWFLAKE =
-      new Reading.Snowflake(Kind.SNOWFLAKE, Instant.parse("2026-11-22T10:00:00.123Z"), 5, 77);
+      new Reading.Snowflake(
+          Kind.SNOWFLAKE,
+          Instant.parse("2026-11-22T10:00:00.123Z"),
+          5,
+          77,
+          List.of(),
+          false,
+          Optional.empty());
 
   private static final Reading TYPEID =
       new Reading.Stamped(

@@ -164,6 +164,19 @@ final class SearchAnswersTest extends SharedServer {
   }
 
   @Test
+  void aSnowflakeComesWithItsLayoutAndNode() throws Exception {
+    createNamespace("tweets", quoted("{'kind':'snowflake','layout':{'preset':'twitter'}}"));
+    String id = ok(server.post("/generate?namespace=tweets", "")).path("id").asString();
+
+    assertAnswer(
+        "The text is a snowflake in the layout of tweets. If this cluster issued it, it is from"
+            + " node n1",
+        id);
+    assertEquals("n1", search(id).at("/matches/0/reading/node").asString());
+    assertEquals("tweets", search(id).at("/matches/0/reading/namespace").asString());
+  }
+
+  @Test
   void oddTextsAreNoError() throws Exception {
     for (String text :
         List.of(

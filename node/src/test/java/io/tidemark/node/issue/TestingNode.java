@@ -30,6 +30,7 @@ import io.tidemark.node.config.Limit;
 import io.tidemark.node.config.NodeLimits;
 import io.tidemark.node.issue.period.PeriodClock;
 import io.tidemark.node.issue.support.AppliedState;
+import io.tidemark.node.issue.support.ClusterKey;
 import io.tidemark.node.issue.support.Confirmation;
 import io.tidemark.node.issue.support.FailedReservations;
 import io.tidemark.node.issue.support.IdGenerator;
@@ -140,7 +141,7 @@ public final class TestingNode {
     this.context =
         new IssuingContext(
             number,
-            new InstanceField(new byte[InstanceField.KEY_BYTES]),
+            new InstanceField(ClusterKey.of(FakeLog.CLUSTER_ID)),
             proposer,
             TestCounters.declining(log.store()::read),
             leaderTracker,

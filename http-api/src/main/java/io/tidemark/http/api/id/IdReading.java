@@ -38,7 +38,7 @@ import org.jspecify.annotations.Nullable;
  * @param worker the worker number
  * @param counter the counter within the time unit
  * @param node the node that issued it
- * @param namespace the namespace whose template matches, or that has the document
+ * @param namespace the namespace whose template or layout matches, or that has the document
  * @param period the period in the ID
  * @param check whether the check digits are correct: valid, invalid
  * @param printedNode the node in the formatted ID
@@ -143,12 +143,14 @@ public record IdReading(
             .orElse(null),
         stamped
             .flatMap(Reading.Stamped::node)
+            .or(() -> snowflake.flatMap(Reading.Snowflake::node))
             .or(() -> origin.flatMap(Origin::node))
             .map(NodeName::value)
             .orElse(null),
         printed
             .map(Printed::namespace)
             .or(() -> owner.flatMap(Owner::namespace))
+            .or(() -> snowflake.flatMap(Reading.Snowflake::namespace))
             .map(NamespaceName::value)
             .orElse(null),
         id.flatMap(PrintedId::period).map(period -> period.label()).orElse(null),

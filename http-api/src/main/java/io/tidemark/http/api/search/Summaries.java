@@ -5,6 +5,7 @@ import io.tidemark.http.api.id.IdReading;
 import io.tidemark.http.api.register.Document;
 import io.tidemark.http.json.ApiNames;
 import io.tidemark.layout.CopiedText;
+import io.tidemark.node.namespace.decode.Reading;
 import io.tidemark.node.operate.search.NumberStatus;
 import io.tidemark.node.operate.search.Rank;
 import io.tidemark.node.operate.search.SearchService;
@@ -31,7 +32,10 @@ final class Summaries {
           case Match.OfDocument found ->
               document(Document.of(found.document()), found.document().transaction());
           case Match.OfNumber found -> number(found.namespace(), found.number());
-          case Match.OfId found -> id(IdReading.of(found.reading()));
+          case Match.OfId found ->
+              found.reading().meant() instanceof Reading.Snowflake snowflake
+                  ? snowflake(snowflake, found.isAmbiguous())
+                  : id(IdReading.of(found.reading()));
           case Match.OfTransaction found -> transaction(found.transaction());
           case Match.OfRequest found -> "Request %s caused events".formatted(found.id());
           case Match.OfNamespace found -> "%s is a namespace".formatted(found.namespace());
@@ -98,6 +102,21 @@ final class Summaries {
           default -> "is missing: " + gap.cause();
         };
     return cause + note(gap.reason());
+  }
+
+  private static String snowflake(Reading.Snowflake id, boolean isAmbiguous) {
+    List<String> namespaces = id.namespaces().stream().map(NamespaceName::value).toList();
+    String worker =
+        id.isClaimed()
+            ? "If this cluster issued it, it is from %s"
+                .formatted(id.node().map(node -> "node " + node).orElse("worker " + id.worker()))
+            : "No node is known to have had its worker number at its time";
+    return "%sThe text is a %s in the %s. %s"
+        .formatted(
+            isAmbiguous ? "Several layouts fit, so give the namespace to be sure. " : "",
+            ApiNames.of(id.kind()),
+            namespaces.isEmpty() ? "default layout" : "layout of " + list(namespaces),
+            worker);
   }
 
   private static String id(IdReading id) {

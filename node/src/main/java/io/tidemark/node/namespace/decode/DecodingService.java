@@ -1,5 +1,6 @@
 package io.tidemark.node.namespace.decode;
 
+import io.tidemark.access.Permission;
 import io.tidemark.core.namespace.Form;
 import io.tidemark.core.namespace.Kind;
 import io.tidemark.core.namespace.NamespaceRecord;
@@ -24,9 +25,11 @@ import io.tidemark.node.service.request.ProblemException;
 import io.tidemark.node.service.request.RequestContext;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -37,6 +40,14 @@ import org.jspecify.annotations.Nullable;
 public final class DecodingService {
 
   private static final long MILLIS_PER_SECOND = 1_000;
+
+  /** The maximum number of namespaces tried when a request names none. */
+  private static final int NAMESPACES_TRIED_MAX = 1_000;
+
+  /** What this cluster may have issued comes first, and then what is spelled as it is issued. */
+  private static final Comparator<Reading> LIKELIEST_FIRST =
+      Comparator.comparing((Reading reading) -> !isOfThisCluster(reading.meant()))
+          .thenComparing(DecodingService::isRespelled);
 
   /** The order in which candidates are returned. */
   private static final List<Kind> KINDS =
@@ -100,13 +111,28 @@ public final class DecodingService {
     return state.readLocal(view -> {
       Provenance provenance = new Provenance(new Ownership(view, caller, stale));
       if (namespace.isEmpty()) {
-        return Optional.of(
-            anywhere(provenance, TemplateDecoding.sequences(provenance, caller), id));
+        return Optional.of(anywhere(provenance, readable(view, caller), id));
       }
       NamespaceKey key = new NamespaceKey(caller.tenant(), namespace.get());
       return Optional.ofNullable(view.table(NamespaceRecord.TABLE).get(key))
           .map(stored -> within(provenance, stored, id));
     });
+  }
+
+  /** Returns the readable ones among a tenant's first {@link #NAMESPACES_TRIED_MAX} namespaces. */
+  private static List<NamespaceRecord> readable(View view, Caller caller) {
+    List<NamespaceRecord> all = new ArrayList<>();
+    NamespaceRecord.scanTenant(
+        view, caller.tenant(), (_, stored) -> all.add(stored) && all.size() < NAMESPACES_TRIED_MAX);
+    return all.stream().filter(each -> caller.may(Permission.READ, each.name())).toList();
+  }
+
+  /**
+   * Returns the plausible readings of a snowflake, with the default layouts and those of the
+   * namespaces, in state that the caller has confirmed.
+   */
+  public List<Reading> byLayouts(View view, List<NamespaceRecord> namespaces, String text) {
+    return new SnowflakeDecoding(view).candidates(namespaces, text);
   }
 
   /** Decodes by format only, in state that the caller has confirmed. */
@@ -161,8 +187,10 @@ public final class DecodingService {
     return new Lookup(List.of(), mismatch, provenance.mayBeBehind() || templated);
   }
 
-  /** Decodes by format, and with the rules of the given sequences. */
-  private Lookup anywhere(Provenance provenance, List<NamespaceRecord> sequences, String text) {
+  /** Decodes by format, and with the rules of the given namespaces. */
+  private Lookup anywhere(Provenance provenance, List<NamespaceRecord> namespaces, String text) {
+    List<NamespaceRecord> sequences =
+        namespaces.stream().filter(each -> each.rule().sequence() != null).toList();
     List<Reading> readings = new ArrayList<>();
     for (Reading reading : recognized(provenance, null, text)) {
       String id = KindSpelling.of(reading.kind(), null, text).stream().findFirst().orElse(text);
@@ -179,8 +207,15 @@ public final class DecodingService {
         readings.addAll(typed(provenance, kind, text));
       }
     }
+    if (!readings.isEmpty()) {
+      new SnowflakeDecoding(provenance.view())
+          .candidates(namespaces, text).stream()
+              .filter(DecodingService::isOfOwnLayout)
+              .forEach(readings::add);
+    }
+    readings.sort(LIKELIEST_FIRST);
     ulidOfUuid(provenance, text).ifPresent(readings::add);
-    readings = withOwners(provenance, sequences, readings, text);
+    readings = new ArrayList<>(withOwners(provenance, sequences, readings, text));
     printed.stream()
         .filter(reading -> isNumber || !isId || !isRespelled(reading))
         .forEach(readings::add);
@@ -191,6 +226,16 @@ public final class DecodingService {
                 .formatted(text),
             true)
         : new Lookup(readings, "", provenance.mayBeBehind());
+  }
+
+  private static boolean isOfOwnLayout(Reading reading) {
+    return reading.meant() instanceof Reading.Snowflake snowflake
+        && !snowflake.namespaces().isEmpty();
+  }
+
+  private static boolean isOfThisCluster(Reading reading) {
+    return (reading instanceof Reading.Stamped stamped && stamped.node().isPresent())
+        || (reading instanceof Reading.Snowflake snowflake && snowflake.isClaimed());
   }
 
   /** Every UUID has the bits of some ULID, so this returns only one that this cluster knows of. */
@@ -243,8 +288,7 @@ public final class DecodingService {
     boolean isGenerated = false;
     for (Reading reading : readings) {
       String id = reading instanceof Reading.Respelled respelled ? respelled.id() : text;
-      Reading meant =
-          reading instanceof Reading.Respelled respelled ? respelled.reading() : reading;
+      Reading meant = reading.meant();
       List<Reading> owned = new ArrayList<>();
       if (meant instanceof Reading.Value number) {
         sequences.stream()
@@ -264,7 +308,7 @@ public final class DecodingService {
       all.addAll(
           owned.isEmpty() ? List.of(asTransaction(provenance, meant, id).of(text, id)) : owned);
     }
-    return isGenerated ? registered : all;
+    return isGenerated ? registered.stream().distinct().toList() : all;
   }
 
   private static boolean isRespelled(Reading reading) {
@@ -322,8 +366,9 @@ public final class DecodingService {
       }
       case DecodedId.Uuid4Id _ -> new Reading.Random(Kind.UUID4);
       case DecodedId.NanoId _ -> new Reading.Random(Kind.NANOID);
-      case DecodedId.SnowflakeId id -> snowflake(Kind.SNOWFLAKE, id);
-      case DecodedId.Snowflake53Id(var id) -> snowflake(Kind.SNOWFLAKE53, id);
+      case DecodedId.SnowflakeId id -> snowflake(provenance, Kind.SNOWFLAKE, id, namespace);
+      case DecodedId.Snowflake53Id(var id) ->
+          snowflake(provenance, Kind.SNOWFLAKE53, id, namespace);
       case DecodedId.SequenceId(long value) ->
           namespace == null || namespace.rule().sequence() == null
               ? new Reading.Value(value, Optional.empty(), Optional.empty())
@@ -348,8 +393,15 @@ public final class DecodingService {
         KindSpelling.asUuid(kind, text));
   }
 
-  private static Reading snowflake(Kind kind, DecodedId.SnowflakeId id) {
-    return new Reading.Snowflake(
-        kind, Instant.ofEpochMilli(id.millis()), id.worker(), id.sequence());
+  private static Reading snowflake(
+      Provenance provenance,
+      Kind kind,
+      DecodedId.SnowflakeId id,
+      @Nullable NamespaceRecord namespace) {
+    List<NamespaceRecord> namespaces =
+        Stream.ofNullable(namespace)
+            .filter(each -> each.rule().form() instanceof Form.LaidOut)
+            .toList();
+    return new SnowflakeDecoding(provenance.view()).reading(kind, id, namespaces);
   }
 }

@@ -8,6 +8,7 @@ import io.tidemark.core.value.NamespaceName;
 import io.tidemark.core.value.NodeName;
 import io.tidemark.template.PrintedId;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 
 /** One interpretation of an ID. */
@@ -21,6 +22,11 @@ public sealed interface Reading {
    */
   default Reading of(String text, String id) {
     return text.equals(id) ? this : new Respelled(id, this);
+  }
+
+  /** Returns the interpretation without a {@link Respelled} around it. */
+  default Reading meant() {
+    return this instanceof Respelled respelled ? respelled.reading() : this;
   }
 
   /**
@@ -72,8 +78,28 @@ public sealed interface Reading {
    * A time-based ID that contains a worker number.
    *
    * @param counter the counter within the time unit
+   * @param namespaces those whose layout it was read with; empty for the default layout
+   * @param isClaimed whether the layout and the worker number may have been in use at that time
+   * @param node the node that had the worker number at that time, if that is certain
    */
-  record Snowflake(Kind kind, Instant time, int worker, long counter) implements Reading {}
+  record Snowflake(
+      Kind kind,
+      Instant time,
+      int worker,
+      long counter,
+      List<NamespaceName> namespaces,
+      boolean isClaimed,
+      Optional<NodeName> node)
+      implements Reading {
+
+    /** A shorter snowflake is from the first hours of its epoch, or of a narrow layout. */
+    public static final int DIGITS_USUAL_MIN = 12;
+
+    /** Returns the namespace, if only one has the layout. */
+    public Optional<NamespaceName> namespace() {
+      return namespaces.size() == 1 ? Optional.of(namespaces.getFirst()) : Optional.empty();
+    }
+  }
 
   /** A random ID, which contains no information. */
   record Random(Kind kind) implements Reading {}

@@ -1,17 +1,12 @@
 package io.tidemark.node.namespace.decode;
 
-import io.tidemark.access.Permission;
 import io.tidemark.core.namespace.NamespaceRecord;
 import io.tidemark.core.namespace.SequenceRule;
 import io.tidemark.core.register.Document;
-import io.tidemark.core.value.NamespaceKey;
-import io.tidemark.core.value.NamespaceName;
 import io.tidemark.core.value.PeriodLabel;
-import io.tidemark.core.value.TenantId;
 import io.tidemark.layout.CopiedText;
 import io.tidemark.node.issue.support.SequencePrinting;
 import io.tidemark.node.namespace.decode.Reading.Printed;
-import io.tidemark.node.service.request.Caller;
 import io.tidemark.period.Period;
 import io.tidemark.template.PrintedId;
 import io.tidemark.template.Template;
@@ -26,9 +21,6 @@ import java.util.stream.Collectors;
 
 /** Decodes IDs with the current and former templates of sequences. */
 final class TemplateDecoding {
-
-  /** The maximum number of namespaces tried when a request names none. */
-  private static final int NAMESPACES_TRIED_MAX = 1_000;
 
   private final SequencePrinting printing;
 
@@ -101,29 +93,6 @@ final class TemplateDecoding {
         .flatMap(template -> template.read(id).stream())
         .findFirst()
         .map(printed -> reading(provenance, namespace, id, printed));
-  }
-
-  /**
-   * Returns the readable sequences among a tenant's first {@link #NAMESPACES_TRIED_MAX} namespaces.
-   */
-  static List<NamespaceRecord> sequences(Provenance provenance, Caller caller) {
-    TenantId tenant = caller.tenant();
-    List<NamespaceRecord> sequences = new ArrayList<>();
-    int[] scanned = new int[1];
-    provenance
-        .view()
-        .table(NamespaceRecord.TABLE)
-        .scan(
-            new NamespaceKey(tenant, new NamespaceName("0")),
-            (key, stored) -> {
-              if (key.tenant().equals(tenant)
-                  && stored.rule().sequence() != null
-                  && caller.may(Permission.READ, key.name())) {
-                sequences.add(stored);
-              }
-              return key.tenant().equals(tenant) && ++scanned[0] < NAMESPACES_TRIED_MAX;
-            });
-    return sequences;
   }
 
   /**

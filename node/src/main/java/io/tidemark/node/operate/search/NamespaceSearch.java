@@ -4,6 +4,7 @@ import io.tidemark.access.Permission;
 import io.tidemark.core.document.RefKey;
 import io.tidemark.core.document.RefRecord;
 import io.tidemark.core.line.Lines;
+import io.tidemark.core.namespace.Form;
 import io.tidemark.core.namespace.Kind;
 import io.tidemark.core.namespace.NamespaceRecord;
 import io.tidemark.core.namespace.SequenceRule;
@@ -28,7 +29,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.concurrent.TimeUnit;
 
 /**
  * Looks a text up as an ID, a ref and a document's number. No index spans the namespaces for the
@@ -50,9 +50,6 @@ final class NamespaceSearch {
   /** Samples and lookups for similar refs. */
   private static final int SIMILAR_REFS_MAX = 20_000;
 
-  /** A shorter snowflake would be from the first hours of its epoch. */
-  private static final int SNOWFLAKE_DIGITS_MIN = 12;
-
   private final Scope scope;
   private final View view;
   private final Caller caller;
@@ -71,6 +68,7 @@ final class NamespaceSearch {
   private final Effort similarRefs = new Effort(SIMILAR_REFS_MAX);
 
   private final List<NamespaceRecord> readable = new ArrayList<>();
+  private final List<NamespaceRecord> snowflakes = new ArrayList<>();
   private final Set<String> transactions = new LinkedHashSet<>();
 
   /**
@@ -107,7 +105,8 @@ final class NamespaceSearch {
 
   /** Searches the namespaces of the caller's tenant. */
   void everywhere() {
-    if (caller.may(Permission.READ, null)) {
+    boolean mayRead = caller.may(Permission.READ, null);
+    if (mayRead) {
       scope.decoding().byFormat(view, caller, text).forEach(this::addByFormat);
     } else if (!caller.may(Permission.ISSUE, null)) {
       return;
@@ -123,6 +122,9 @@ final class NamespaceSearch {
           }
           return ranking.hasRoom() && namespaces.take();
         });
+    if (mayRead) {
+      bySnowflakeLayouts();
+    }
   }
 
   private void search(NamespaceRecord namespace) {
@@ -131,6 +133,9 @@ final class NamespaceSearch {
       if ((namespace.rule().sequence() != null && sieve.passes(namespace) && rules.take())
           || isUuidOfRegisteredTypeId(namespace)) {
         byRule(namespace);
+      }
+      if (namespace.rule().form() instanceof Form.LaidOut) {
+        snowflakes.add(namespace);
       }
       byNumber(namespace);
       keepForSimilar(namespace);
@@ -180,7 +185,11 @@ final class NamespaceSearch {
   private void addByFormat(Reading reading) {
     Owner owner = ReadingParts.of(text, reading).owner();
     if (owner == null) {
-      addIfPlausible(reading);
+      // Every number has the form of a sequence's value and of a snowflake, so that says little.
+      if (!(reading.meant() instanceof Reading.Value
+          || reading.meant() instanceof Reading.Snowflake)) {
+        ranking.add(Rank.FORM, new Match.OfId(null, reading));
+      }
     } else if (owner.namespace().isPresent()) {
       byRule(Objects.requireNonNull(scope.namespace(owner.namespace().get())));
     } else {
@@ -188,18 +197,25 @@ final class NamespaceSearch {
     }
   }
 
-  /** Every number has the form of a sequence's value and of a snowflake, so that says little. */
-  private void addIfPlausible(Reading reading) {
-    Reading meant = reading instanceof Reading.Respelled respelled ? respelled.reading() : reading;
-    if (meant instanceof Reading.Snowflake snowflake) {
-      long millis = snowflake.time().toEpochMilli();
-      if (ReadingParts.of(text, reading).id().length() >= SNOWFLAKE_DIGITS_MIN
-          && millis < view.cluster().replicatedTimeMillis() + TimeUnit.DAYS.toMillis(1)) {
-        ranking.add(Rank.FORM, millis, new Match.OfId(null, reading));
-      }
-    } else if (!(meant instanceof Reading.Value)) {
-      ranking.add(Rank.FORM, new Match.OfId(null, reading));
+  /** Adds the readings that the nodes may have issued or, if there are none, the plausible ones. */
+  private void bySnowflakeLayouts() {
+    List<Reading> plausible = scope.decoding().byLayouts(view, snowflakes, text);
+    List<Reading> claimed = plausible.stream().filter(each -> snowflake(each).isClaimed()).toList();
+    List<Reading> best = claimed.isEmpty() ? plausible : claimed;
+    for (Reading reading : best) {
+      Reading.Snowflake snowflake = snowflake(reading);
+      boolean isShort =
+          ReadingParts.of(text, reading).id().length() < Reading.Snowflake.DIGITS_USUAL_MIN;
+      Rank ofClaimed = isShort ? Rank.SHORT_SNOWFLAKE : Rank.SNOWFLAKE;
+      ranking.add(
+          snowflake.isClaimed() ? ofClaimed : Rank.FORM,
+          snowflake.time().toEpochMilli(),
+          new Match.OfId(snowflake.namespace().orElse(null), reading, best.size() > 1));
     }
+  }
+
+  private static Reading.Snowflake snowflake(Reading reading) {
+    return (Reading.Snowflake) reading.meant();
   }
 
   private void byRef(NamespaceRecord namespace) {

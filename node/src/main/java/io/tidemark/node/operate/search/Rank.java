@@ -1,5 +1,7 @@
 package io.tidemark.node.operate.search;
 
+import java.util.EnumSet;
+
 /** How well a match answers a search, the best first. What is on record comes before any guess. */
 public enum Rank {
   /** The text is its ID, its ref or its name. */
@@ -8,6 +10,8 @@ public enum Rank {
   KNOWN_ID,
   /** The text is the bare number of a document. */
   NUMBER,
+  /** The text is a snowflake whose worker number was in use at its time. */
+  SNOWFLAKE,
   /** The text is a whole ID of which there is no record. */
   UNKNOWN_ID,
   /** The text is its ref or its name in another spelling, or the end of it. */
@@ -16,6 +20,8 @@ public enum Rank {
   DESCRIBED_NUMBER,
   /** The text is a bare number that is in a gap, or that a plain sequence has reserved. */
   KNOWN_NUMBER,
+  /** As {@link #SNOWFLAKE}, but so short that it may be any counter's number. */
+  SHORT_SNOWFLAKE,
   /** The text describes a number of which there is no record. */
   DESCRIBED_GUESS,
   /** The text only has the form of an ID. */
@@ -31,7 +37,8 @@ public enum Rank {
 
   /** Returns whether the text is less than the whole ID, ref or name. */
   public boolean isApproximate() {
-    return this != EXACT && this != KNOWN_ID && this != UNKNOWN_ID && this != FORM;
+    return !EnumSet.of(EXACT, KNOWN_ID, SNOWFLAKE, UNKNOWN_ID, SHORT_SNOWFLAKE, FORM)
+        .contains(this);
   }
 
   /** Returns whether nothing on record fits the text itself. */
@@ -43,8 +50,10 @@ public enum Rank {
   boolean isShownBeside(Rank best) {
     return switch (this) {
       case EXACT, KNOWN_ID, NUMBER, SIMILAR_NAME, DESCRIBED_NUMBER, KNOWN_NUMBER -> true;
-      case GAPLESS_GUESS, UNRECORDED_GUESS -> best == KNOWN_NUMBER || best.isWorseThan(FORM);
-      case UNKNOWN_ID, DESCRIBED_GUESS, FORM, LONGER_NAME, UNLIKELY -> best == this;
+      case SHORT_SNOWFLAKE -> best.isWorseThan(NUMBER);
+      case GAPLESS_GUESS, UNRECORDED_GUESS ->
+          best == KNOWN_NUMBER || best == SHORT_SNOWFLAKE || best.isWorseThan(FORM);
+      case SNOWFLAKE, UNKNOWN_ID, DESCRIBED_GUESS, FORM, LONGER_NAME, UNLIKELY -> best == this;
     };
   }
 

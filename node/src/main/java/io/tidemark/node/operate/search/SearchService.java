@@ -180,8 +180,19 @@ public final class SearchService {
   /** One thing that the text stands for. */
   public sealed interface Match {
 
-    /** An ID that is not a document. Its namespace is null if the ID doesn't reveal it. */
-    record OfId(@Nullable NamespaceName namespace, Reading reading) implements Match {}
+    /**
+     * An ID that is not a document.
+     *
+     * @param namespace null if the ID doesn't reveal it
+     * @param isAmbiguous whether another snowflake layout fits as well
+     */
+    record OfId(@Nullable NamespaceName namespace, Reading reading, boolean isAmbiguous)
+        implements Match {
+
+      public OfId(@Nullable NamespaceName namespace, Reading reading) {
+        this(namespace, reading, false);
+      }
+    }
 
     /**
      * A document. If the caller may only issue in its namespace, the document has no principal, and

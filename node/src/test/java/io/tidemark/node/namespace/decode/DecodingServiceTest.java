@@ -44,6 +44,7 @@ import io.tidemark.node.service.request.RequestContext;
 import io.tidemark.period.Reset;
 import java.time.Instant;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
@@ -131,7 +132,7 @@ final class DecodingServiceTest {
     assertEquals(
         Kind.NANOID, readings(issued(generators.ofKind(Kind.NANOID)), "").getFirst().kind());
     assertEquals(
-        List.of(Kind.SNOWFLAKE, Kind.SNOWFLAKE53, Kind.SEQUENCE),
+        List.of(Kind.SNOWFLAKE53, Kind.SNOWFLAKE, Kind.SEQUENCE),
         readings(issued(generators.ofKind(Kind.SNOWFLAKE53)), "").stream()
             .map(Reading::kind)
             .toList());
@@ -190,12 +191,43 @@ final class DecodingServiceTest {
         NamespaceRule.of(
             Kind.SNOWFLAKE,
             new Form.LaidOut(SnowflakeRule.of(SnowflakePreset.SONYFLAKE.layout()))));
-    List<Reading> readings = readings(issued(generators.ofNamespace(key("flakes"))), "flakes");
+    String id = issued(generators.ofNamespace(key("flakes")));
+    List<Reading> readings = readings(id, "flakes");
     assertEquals(
         List.of(
             new Reading.Snowflake(
-                Kind.SNOWFLAKE, Instant.ofEpochMilli(TestingClock.START_MILLIS), 0, 0)),
+                Kind.SNOWFLAKE,
+                Instant.ofEpochMilli(TestingClock.START_MILLIS),
+                0,
+                0,
+                List.of(new NamespaceName("flakes")),
+                true,
+                Optional.of(new NodeName("n1")))),
         readings);
+    assertEquals(readings.getFirst(), readings(id, "").getFirst());
+  }
+
+  @Test
+  void aTypeidWithoutAPrefixComesBeforeTheUlidOfItsBits() {
+    node.put("bare", NamespaceRule.of(Kind.TYPEID, new Form.Prefixed("")));
+    for (String id :
+        List.of(issued(generators.ofNamespace(key("bare"))), "01h455vb4pex5vsknk084sn02q")) {
+      assertEquals(
+          List.of(Kind.TYPEID, Kind.ULID), readings(id, "").stream().map(Reading::kind).toList());
+    }
+  }
+
+  @Test
+  void aUlidOfThisClusterComesFirstInLowerCaseToo() {
+    int instance = new InstanceField(ClusterKey.of(FakeLog.CLUSTER_ID)).encode(1);
+    int counter = (7 << 18) | 0b10_0000; // The version and variant of a TypeID.
+    String id =
+        UlidText.format(
+            UlidLayout.most(TestingClock.START_MILLIS, counter),
+            UlidLayout.least(counter, instance, 0));
+    assertEquals(
+        List.of(Kind.ULID, Kind.TYPEID),
+        readings(id.toLowerCase(Locale.ROOT), "").stream().map(Reading::kind).toList());
   }
 
   @Test
