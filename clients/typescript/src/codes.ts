@@ -26,6 +26,7 @@ export type ProblemCode =
   | "import_conflict"
   | "internal_error"
   | "issuer_keys_missing"
+  | "key_expired"
   | "key_not_found"
   | "last_root_key"
   | "last_serving_member"

@@ -77,6 +77,7 @@ class ErrorCode(_OpenEnum):
     IMPORT_CONFLICT = "import_conflict"
     INTERNAL_ERROR = "internal_error"
     ISSUER_KEYS_MISSING = "issuer_keys_missing"
+    KEY_EXPIRED = "key_expired"
     KEY_NOT_FOUND = "key_not_found"
     LAST_ROOT_KEY = "last_root_key"
     LAST_SERVING_MEMBER = "last_serving_member"

@@ -241,6 +241,22 @@ final class AccessTest extends SharedServer {
   }
 
   @Test
+  void aKeyForAMissingNamespaceIsCreatedWithAWarning() throws Exception {
+    Reply created =
+        send(
+            "POST",
+            "/v1/keys",
+            createRootKey(),
+            """
+            {"grants":[{"role":"issuer","namespaces":["default","invocies","later*"]}]}\
+            """);
+    assertEquals(201, created.status(), created::toString);
+    assertEquals(
+        "[\"namespace invocies does not exist; create it, or check the spelling\"]",
+        created.json().path("warnings").toString());
+  }
+
+  @Test
   void allInvalidFieldsOfAKeyAreReported() throws Exception {
     Reply refused =
         server.post(

@@ -32,7 +32,8 @@ public record NamePattern(String text) implements Comparable<NamePattern> {
     return isOpen() ? other.beginning().startsWith(beginning()) : equals(other);
   }
 
-  private boolean isOpen() {
+  /** Returns whether it is a prefix, rather than one name. */
+  public boolean isOpen() {
     return text.endsWith("*");
   }
 

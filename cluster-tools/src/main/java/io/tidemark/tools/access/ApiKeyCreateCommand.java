@@ -127,6 +127,7 @@ final class ApiKeyCreateCommand implements Callable<Integer> {
                   .formatted(target, e, id, id)));
     }
     IssuedOutput.printTenant(spec, key);
+    IssuedOutput.printWarnings(spec, key);
     CommandOutput.print(spec, "wrote key %s to %s".formatted(id, target));
     return ExitCode.OK.code();
   }

@@ -7,6 +7,7 @@ import io.tidemark.tools.output.Pages;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -27,7 +28,19 @@ final class ApiKeyListCommand implements Callable<Integer> {
   @Override
   public Integer call() {
     return WarnedList.print(
-        spec, client, "/v1/keys", KeyPage.class, HEADER, ApiKeyListCommand::row, Key::warnings);
+        spec,
+        client,
+        "/v1/keys",
+        KeyPage.class,
+        HEADER,
+        ApiKeyListCommand::row,
+        ApiKeyListCommand::warnings);
+  }
+
+  private static @Nullable List<String> warnings(Key key) {
+    return Boolean.TRUE.equals(key.expired())
+        ? List.of("has expired, and can only be revoked")
+        : key.warnings();
   }
 
   private static List<String> row(Key key) {

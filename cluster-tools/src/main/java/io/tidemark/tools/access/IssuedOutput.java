@@ -22,6 +22,7 @@ final class IssuedOutput {
     if (client.output() == ClientOptions.Output.TABLE) {
       printTenant(spec, issued);
     }
+    printWarnings(spec, issued);
     CommandOutput.print(
         spec,
         switch (client.output()) {
@@ -37,5 +38,13 @@ final class IssuedOutput {
     PrintWriter err = spec.commandLine().getErr();
     err.println("The key belongs to tenant %s.".formatted(key.tenant()));
     err.flush();
+  }
+
+  static void printWarnings(CommandSpec spec, Key key) {
+    if (key.warnings() != null) {
+      PrintWriter err = spec.commandLine().getErr();
+      key.warnings().forEach(warning -> err.println("warning: " + warning));
+      err.flush();
+    }
   }
 }

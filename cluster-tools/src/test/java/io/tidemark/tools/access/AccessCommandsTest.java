@@ -109,6 +109,15 @@ final class AccessCommandsTest {
   }
 
   @Test
+  void theListMarksAnExpiredKey() {
+    String page = "{\"keys\":[{\"id\":\"cxwk7qccmf3984eq\",\"grants\":[],\"expired\":true}]}";
+    try (FakeNode node = FakeNode.answering(200, page)) {
+      CommandRun listed = run("key", "list", "--endpoints", node.url());
+      assertTrue(listed.out().contains("warning: cxwk7qccmf3984eq: has expired"), listed.out());
+    }
+  }
+
+  @Test
   void tenantPutSendsOnlyTheGivenLimits() {
     try (FakeNode node = FakeNode.answering(201, "{\"name\":\"acme\"}")) {
       assertEquals(

@@ -5,6 +5,7 @@ import io.tidemark.access.AccessMode;
 import io.tidemark.access.ApiKeyText;
 import io.tidemark.access.Grant;
 import io.tidemark.access.Grants;
+import io.tidemark.access.NamePattern;
 import io.tidemark.access.Permission;
 import io.tidemark.access.Principal;
 import io.tidemark.core.access.AccessCommand;
@@ -25,6 +26,7 @@ import io.tidemark.core.value.NodeName;
 import io.tidemark.core.value.TenantId;
 import io.tidemark.node.cluster.peer.MemberChange.Verdict;
 import io.tidemark.node.cluster.peer.Peers;
+import io.tidemark.node.issue.StoredNamespaces;
 import io.tidemark.node.log.ClientCommands;
 import io.tidemark.node.log.ClusterState;
 import io.tidemark.node.service.request.Caller;
@@ -167,8 +169,32 @@ public final class AccessControlService {
     ApiKeyRecord stored = state.ungated().read(view -> key(view, context.tenant(), id));
     requireAllowed(stored.tenant(), stored.terms().grants());
     handoutsOf(context).requireWithinOwn(Restrictions.of(stored), Handout.NEW_SECRET);
+    if (hasExpired(stored)) {
+      throw ProblemException.refused(
+          Problem.Code.KEY_EXPIRED,
+          "key %s expired at %s, and a new secret would not extend it; create a new key"
+              .formatted(id, Instant.ofEpochMilli(stored.lifetime().endMillis())));
+    }
     ApiKeyText key = ApiKeyGenerator.secretFor(id, random);
     return storeKey(context, key, new AccessCommand.RotateKey(id, key.hash(), overlap.toMillis()));
+  }
+
+  /** Returns whether the key's lifetime has ended, by the time that authentication uses. */
+  public boolean hasExpired(ApiKeyRecord key) {
+    return !key.isLive(state.replicatedMillis());
+  }
+
+  /** Returns the namespaces that the key names exactly, but that its tenant doesn't have. */
+  public List<String> missingNamespaces(ApiKeyRecord key) {
+    return state.readLocal(view ->
+        key.terms().grants().list().stream()
+            .flatMap(grant -> grant.namespaces().stream())
+            .filter(pattern -> !pattern.isOpen())
+            .map(NamePattern::text)
+            .distinct()
+            .filter(
+                name -> StoredNamespaces.find(view, key.tenant(), new NamespaceName(name)) == null)
+            .toList());
   }
 
   /** Revokes a key immediately and permanently. */

@@ -142,6 +142,22 @@ final class AccessControlServiceTest {
   }
 
   @Test
+  void anExpiredKeyGetsNoNewSecret() {
+    Issued brief =
+        service.createKey(root, "", ISSUER, List.of(), 0, Optional.of(Duration.ofSeconds(1)));
+    assertFalse(service.hasExpired(brief.record()));
+    node.clock.stepMillis(2_000);
+    Issued lasting = create(root, ISSUER); // Advances replicated time.
+
+    assertTrue(service.hasExpired(brief.record()));
+    assertFalse(service.hasExpired(lasting.record()));
+    assertEquals(
+        Problem.Code.KEY_EXPIRED,
+        problemOf(() -> service.rotateKey(root, brief.key().id(), Duration.ZERO)).code());
+    assertEquals(List.of(), node.log.submitted(AccessCommand.RotateKey.class));
+  }
+
+  @Test
   void theOutcomeOfALostResponseIsReadFromTheState() {
     node.log.next(FakeLog.Fate.LOSE_REPLY);
     ApiKeyText made = create(root, ISSUER).key();

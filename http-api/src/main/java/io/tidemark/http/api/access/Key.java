@@ -10,6 +10,7 @@ import io.tidemark.core.access.ClusterRoles;
 import io.tidemark.http.api.HoldingNode;
 import io.tidemark.node.access.AccessControlService.Issued;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -27,6 +28,7 @@ import org.jspecify.annotations.Nullable;
  * @param createdAt when the key was created
  * @param createdBy the principal that created the key
  * @param expiresAt when the key expires
+ * @param expired whether it has expired; it can then only be revoked
  * @param lastUsed when the key was last used
  * @param formerSecretUntil when the previous secret expires, after a rotation
  * @param warnings issues that an operator should fix; omitted if there are none
@@ -44,6 +46,7 @@ public record Key(
     @Nullable Instant createdAt,
     @Nullable String createdBy,
     @Nullable Instant expiresAt,
+    @Nullable Boolean expired,
     @Nullable Instant lastUsed,
     @JsonInclude(NON_NULL) @Nullable Instant formerSecretUntil,
     @JsonInclude(NON_EMPTY) @Nullable List<String> warnings,
@@ -51,16 +54,30 @@ public record Key(
     @JsonInclude(NON_NULL) @Nullable List<HoldingNode> stillHolding) {
 
   /** Converts a key's metadata. */
-  public static Key of(ApiKeyRecord stored) {
-    return of(stored, null);
+  public static Key of(ApiKeyRecord stored, boolean expired) {
+    return of(stored, expired, null, List.of());
   }
 
   /** Converts a new or rotated key. This is the only response that contains the secret. */
   public static Key withSecret(Issued issued) {
-    return of(issued.record(), issued);
+    return withSecret(issued, List.of());
   }
 
-  private static Key of(ApiKeyRecord stored, @Nullable Issued issued) {
+  /** Also warns of the namespaces that the key names, but that don't exist. */
+  public static Key withSecret(Issued issued, List<String> missingNamespaces) {
+    return of(issued.record(), /* expired= */ false, issued, missingNamespaces);
+  }
+
+  private static Key of(
+      ApiKeyRecord stored,
+      boolean expired,
+      @Nullable Issued issued,
+      List<String> missingNamespaces) {
+    List<String> warnings =
+        new ArrayList<>(ClusterRoles.warnings(stored.tenant(), stored.terms().grants()));
+    for (String name : missingNamespaces) {
+      warnings.add("namespace %s does not exist; create it, or check the spelling".formatted(name));
+    }
     return new Key(
         issued == null ? null : issued.key().reveal(),
         stored.id().value(),
@@ -72,11 +89,12 @@ public record Key(
         Conversions.time(stored.lifetime().createdMillis()),
         emptyToNull(stored.lifetime().createdBy()),
         Conversions.time(stored.lifetime().endMillis()),
+        expired,
         Conversions.time(stored.usedMillis()),
         stored.secrets().former() == null
             ? null
             : Conversions.time(stored.secrets().formerEndMillis()),
-        ClusterRoles.warnings(stored.tenant(), stored.terms().grants()),
+        warnings,
         issued == null ? null : Conversions.inForceOn(issued.inForce()),
         issued == null ? null : Conversions.stillHolding(issued.inForce()));
   }

@@ -75,7 +75,7 @@ final class ApiKeysResource {
     List<ApiKeyRecord> found =
         keys.stream().limit(examined).filter(key -> matches(key, text)).toList();
     return new KeyPage(
-        found.stream().limit(limit).map(Key::of).toList(),
+        found.stream().limit(limit).map(this::described).toList(),
         found.size() > limit ? tokenAfter(found, limit) : tokenAfter(keys, examined));
   }
 
@@ -104,7 +104,8 @@ final class ApiKeysResource {
                 body.toNetworks(),
                 body.toIdsPerSecond(),
                 DurationText.duration(body.expiresIn()));
-    return HttpResponse.created(Key.withSecret(issued));
+    return HttpResponse.created(
+        Key.withSecret(issued, access().missingNamespaces(issued.record())));
   }
 
   /** Get an API key's metadata. */
@@ -113,7 +114,7 @@ final class ApiKeysResource {
   @RequiresPermission(Permission.AUDIT)
   @Errors(Code.KEY_NOT_FOUND)
   Key getKey(Exchange exchange, @PathVariable String id) {
-    return Key.of(access().key(exchange.context(), id(id)));
+    return described(access().key(exchange.context(), id(id)));
   }
 
   /**
@@ -142,7 +143,7 @@ final class ApiKeysResource {
   @Post("/{id}/rotate")
   @Cost(Cost.Size.SMALL)
   @RequiresPermission(Permission.KEYS)
-  @Errors(Code.KEY_NOT_FOUND)
+  @Errors({Code.KEY_NOT_FOUND, Code.KEY_EXPIRED})
   @Irreversible("the former secret stops working after the overlap, or at once without one")
   Key rotateKey(
       Exchange exchange,
@@ -152,7 +153,11 @@ final class ApiKeysResource {
     Duration overlap = DurationText.duration(body.overlap()).orElse(Duration.ZERO);
     var issued =
         services.change(exchange, dryRun, context -> access().rotateKey(context, id(id), overlap));
-    return dryRun ? Key.of(issued.record()) : Key.withSecret(issued);
+    return dryRun ? described(issued.record()) : Key.withSecret(issued);
+  }
+
+  private Key described(ApiKeyRecord key) {
+    return Key.of(key, access().hasExpired(key));
   }
 
   private AccessControlService access() {

@@ -218,6 +218,8 @@ public record Problem(
     /** The credential is valid but lacks the permission. */
     NOT_ALLOWED(403, "Not allowed"),
     KEY_NOT_FOUND(404, "Key not found"),
+    /** A new secret would not work either. */
+    KEY_EXPIRED(409, "Key expired"),
     /** Without this key, access could no longer be administered. */
     LAST_ROOT_KEY(409, "Last root key"),
     TENANT_NOT_FOUND(404, "Tenant not found"),
