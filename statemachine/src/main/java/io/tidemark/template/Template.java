@@ -345,6 +345,22 @@ public final class Template {
     return TemplateSpelling.of(tokens, this::read, typed);
   }
 
+  /** Returns the ID of a number, if its decimal digits are all that vary, and its only digits. */
+  Optional<String> printAlone(long number) {
+    StringBuilder id = new StringBuilder();
+    for (Token token : tokens) {
+      if (token instanceof Token.Literal(String literal)
+          && literal.chars().noneMatch(Character::isDigit)) {
+        id.append(literal);
+      } else if (token instanceof Token.Sequence && base() == NumberBase.BASE10) {
+        base().append(id, number, width());
+      } else {
+        return Optional.empty();
+      }
+    }
+    return Optional.of(id.toString());
+  }
+
   /** A date outside the period is refused, because its text may belong to another period. */
   private @Nullable Period hourOf(@Nullable Period period, @Nullable LocalDateTime date) {
     if (date == null) {

@@ -63,6 +63,30 @@ public final class TypedIds {
     return match;
   }
 
+  /**
+   * As {@link #read}, but also accepts {@code 17} for {@code ORD-0017}. Not for files, in which any
+   * column of numbers would then fit.
+   */
+  public Match readIdOrNumber(String text) throws UnreadableIdException {
+    try {
+      return read(text);
+    } catch (UnreadableIdException e) {
+      return ofNumber(text).orElseThrow(() -> e);
+    }
+  }
+
+  private Optional<Match> ofNumber(String text) {
+    try {
+      long number = new TypedIds(List.of(), existingSeries).read(text).printed().number();
+      return templates.stream()
+          .findFirst()
+          .flatMap(newest -> newest.printAlone(number))
+          .flatMap(this::exact);
+    } catch (UnreadableIdException _) {
+      return Optional.empty();
+    }
+  }
+
   /** As {@link #read}, but also accepts the {@code *} of {@link Template#printMasked}. */
   public Match readMasked(String text) throws UnreadableIdException {
     Optional<Match> masked = firstMatch(text, Template::readMasked);

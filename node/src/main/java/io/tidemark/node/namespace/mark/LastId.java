@@ -66,7 +66,7 @@ record LastId(String id, String series, PeriodSpan span, DocumentDetails details
           new TypedIds(
                   template == null ? List.of() : List.of(template),
                   series -> KnownSeries.find(view, namespace, series))
-              .read(text);
+              .readIdOrNumber(text);
     } catch (UnreadableIdException e) {
       throw invalid(text, e.getMessage());
     }

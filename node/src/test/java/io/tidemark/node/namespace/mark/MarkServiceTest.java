@@ -140,9 +140,21 @@ final class MarkServiceTest {
     assertEquals(Code.RULE_INVALID, problemOf(() -> continueAfter("-4")).code());
   }
 
+  @Test
+  void aNumberIsEnoughIfTheRestOfTheIdIsFixed() {
+    put("ORD-{seq:6}", Reset.NONE);
+    assertEquals(
+        new LineEnd(null, null, "ORD-048211", 48_212, "ORD-048212"), continueAfter("48211").line());
+    assertEquals("ORD-049211", continueAfter("49,211").line().lastId());
+  }
+
   @ParameterizedTest
   @CsvSource({
     "INV-{seq:4}, ORD-0001, does not fit the template",
+    "INV-{seq:4}, 10000, does not fit the template",
+    "INV-26-{seq:4+}, 2617, does not fit the template",
+    "INV-{seq:4}{check:luhn}, 17, does not fit the template",
+    "INV/{series}/{seq:4}, 17, does not fit the template",
     "INV-{seq:4}, INV-10000, does not fit the template",
     "{seq:4}{check:luhn}, 00011, wrong check digit",
     "{opaque:8}, 00000001, {opaque}"
