@@ -1,6 +1,7 @@
 package io.tidemark.http;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.tidemark.access.Grant;
 import io.tidemark.access.Grants;
@@ -42,6 +43,25 @@ final class PrincipalsTest extends SharedServer {
           names(own, own, "shop", "shop", "foreign", "revoked"));
     }
     assertEquals(List.of(), names("foreign", "shop", "root"));
+  }
+
+  @Test
+  void anExportNamesKeysOnRequest() throws Exception {
+    create("shop", TenantId.DEFAULT, Role.ADMIN);
+    String rule = "{\"kind\":\"sequence\",\"mode\":\"gapless\"}";
+    ok(server.put("/v1/namespaces/bills", rule, "X-API-Key", "shop"));
+    ok(server.post("/generate?namespace=bills&ref=a", "", "X-API-Key", "shop"));
+    ok(server.post("/v1/namespaces/bills/raise", "{\"to\":4}", "X-API-Key", "shop"));
+    String key = "key:" + NamedKeys.key("shop").id();
+
+    for (String list : List.of("/v1/namespaces/bills/documents", "/v1/namespaces/bills/gaps")) {
+      String plain = server.get(list, "Accept", "text/csv", "X-API-Key", "shop").body();
+      assertTrue(plain.contains("," + key + ","), plain);
+      assertEquals(
+          plain.replace(key, "shop (%s)".formatted(key)),
+          server.get(list + "?names=true", "Accept", "text/csv", "X-API-Key", "shop").body());
+      assertEquals(422, server.get(list + "?names=true", "X-API-Key", "shop").status());
+    }
   }
 
   @Test

@@ -13,6 +13,7 @@ import java.util.Objects;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -46,6 +47,11 @@ public final class CsvTable<T> {
 
   /** Returns the table of documents. Plain cells are exact, so that they can be imported. */
   public static CsvTable<ListedDocument> documents(CsvFormat format) {
+    return documents(format, UnaryOperator.identity());
+  }
+
+  /** Returns the table of documents, with {@code who} applied to each principal. */
+  public static CsvTable<ListedDocument> documents(CsvFormat format, UnaryOperator<String> who) {
     return new CsvTable<>(
         format,
         List.of(
@@ -72,7 +78,7 @@ public final class CsvTable<T> {
                     document.date(),
                     document.state(),
                     document.issuedAt(),
-                    document.by(),
+                    document.by() == null ? null : who.apply(document.by()),
                     document.reason(),
                     document.corrects(),
                     document.correctsNamespace(),
@@ -83,6 +89,11 @@ public final class CsvTable<T> {
 
   /** Returns the table of gaps. A plain cell that looks like a formula gets an apostrophe. */
   public static CsvTable<Gap> gaps(CsvFormat format) {
+    return gaps(format, UnaryOperator.identity());
+  }
+
+  /** Returns the table of gaps, with {@code who} applied to each principal. */
+  public static CsvTable<Gap> gaps(CsvFormat format, UnaryOperator<String> who) {
     return new CsvTable<>(
         format,
         List.of("first", "last", "count", "cause", "reason", "time", "by", "transaction"),
@@ -96,7 +107,7 @@ public final class CsvTable<T> {
                 gap.cause(),
                 escaped(format, gap.reason()),
                 escaped(format, gap.time()),
-                escaped(format, gap.by()),
+                escaped(format, gap.by() == null ? null : who.apply(gap.by())),
                 escaped(format, gap.transaction())));
   }
 

@@ -4,7 +4,11 @@ import io.tidemark.http.csv.CsvFormat;
 import io.tidemark.http.edge.Exchange;
 import io.tidemark.http.edge.Requests;
 import io.tidemark.http.problem.HttpProblems;
+import io.tidemark.http.resource.Services;
+import io.tidemark.node.access.AccessControlService;
+import io.tidemark.node.service.request.Caller;
 import java.util.List;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /** Checks the query of a list that is available as JSON pages and as one CSV file. */
@@ -33,9 +37,25 @@ final class CsvRequests {
         Requests.flag("excel", excel));
   }
 
+  /** Returns how the file shows a principal. Names need not be unique, so the key's id stays. */
+  static UnaryOperator<String> who(Services services, Exchange exchange, @Nullable String names) {
+    if (!Requests.flag("names", names)) {
+      return UnaryOperator.identity();
+    }
+    AccessControlService access = services.open().access();
+    Caller caller = exchange.context().caller();
+    return principal -> {
+      String name = access.names(caller, List.of(principal)).get(principal);
+      return name == null ? principal : "%s (%s)".formatted(name, principal);
+    };
+  }
+
   /** Rejects the CSV options in a request for JSON. */
   static void rejectFormat(Exchange exchange) {
-    reject(exchange, List.of("excel", "separator"), "applies only to CSV; send Accept: " + CSV);
+    reject(
+        exchange,
+        List.of("excel", "separator", "names"),
+        "applies only to CSV; send Accept: " + CSV);
   }
 
   private static void reject(Exchange exchange, List<String> parameters, String message) {

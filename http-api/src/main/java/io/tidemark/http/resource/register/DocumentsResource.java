@@ -63,6 +63,7 @@ final class DocumentsResource {
    * @param order {@code oldest} first (the default) or {@code newest} first
    * @param excel {@code true} for CSV that spreadsheets show unchanged
    * @param separator of CSV: comma (the default), semicolon, tab or pipe
+   * @param names {@code true} for CSV that has each key's name before its id
    * @param limit the maximum number of items to return
    * @param pageToken {@code next_page_token} of the previous page; omit for the first page
    */
@@ -99,6 +100,7 @@ final class DocumentsResource {
           String order,
       @QueryValue @Nullable String excel,
       @QueryValue @Nullable String separator,
+      @QueryValue @Nullable String names,
       @QueryValue(defaultValue = "100") @Min(1) @Max(DocumentService.PAGE_MAX) int limit,
       @QueryValue("page_token") @Nullable String pageToken) {
     String mediaType =
@@ -122,6 +124,8 @@ final class DocumentsResource {
       return responses.json(exchange, HttpResponse.ok(DocumentPage.of(page)));
     }
     CsvFormat format = CsvRequests.format(exchange, "documents", excel, separator);
+    CsvTable<ListedDocument> table =
+        CsvTable.documents(format, CsvRequests.who(services, exchange, names));
     Function<Optional<String>, DocumentService.Page> pages =
         token ->
             documents.list(exchange.context(), namespace, filter, DocumentService.PAGE_MAX, token);
@@ -134,7 +138,7 @@ final class DocumentsResource {
     return responses.stream(
         exchange,
         CsvRequests.CONTENT_TYPE,
-        new DocumentExport(CsvTable.documents(format), first, later, System::nanoTime));
+        new DocumentExport(table, first, later, System::nanoTime));
   }
 
   /**

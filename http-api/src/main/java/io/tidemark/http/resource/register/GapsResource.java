@@ -67,6 +67,7 @@ final class GapsResource {
    * @param to the last document date, inclusive
    * @param excel {@code true} for CSV that spreadsheets show unchanged
    * @param separator of CSV: comma (the default), semicolon, tab or pipe
+   * @param names {@code true} for CSV that has each key's name before its id
    * @param limit the maximum number of items to return
    * @param pageToken {@code next_page_token} of the previous page; omit for the first page
    */
@@ -91,6 +92,7 @@ final class GapsResource {
       @QueryValue @Nullable String to,
       @QueryValue @Nullable String excel,
       @QueryValue @Nullable String separator,
+      @QueryValue @Nullable String names,
       @QueryValue(defaultValue = "1000") @Min(1) @Max(1_000) int limit,
       @QueryValue("page_token") @Nullable String pageToken) {
     String mediaType =
@@ -104,8 +106,12 @@ final class GapsResource {
             Requests.day("to", to));
     Filters.requireOrdered(selection.from(), selection.to());
     if (mediaType.equals(CsvRequests.CSV)) {
+      CsvFormat format = CsvRequests.format(exchange, "gaps", excel, separator);
       return csv(
-          exchange, namespace, selection, CsvRequests.format(exchange, "gaps", excel, separator));
+          exchange,
+          namespace,
+          selection,
+          CsvTable.gaps(format, CsvRequests.who(services, exchange, names)));
     }
     CsvRequests.rejectFormat(exchange);
     Report report =
@@ -132,8 +138,7 @@ final class GapsResource {
 
   /** Returns all gaps or fails, because a partial file is easily mistaken for a complete one. */
   private HttpResponse<byte[]> csv(
-      Exchange exchange, NamespaceName name, GapSelection selection, CsvFormat format) {
-    CsvTable<Gap> table = CsvTable.gaps(format);
+      Exchange exchange, NamespaceName name, GapSelection selection, CsvTable<Gap> table) {
     StringBuilder csv = new StringBuilder(table.header());
     Optional<String> next = Optional.empty();
     int pages = 0;
