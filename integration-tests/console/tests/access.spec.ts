@@ -1,5 +1,5 @@
 import type { Page } from '@playwright/test';
-import type { CallerIdentity, KeyPage, Tenant } from '#api';
+import type { CallerIdentity, Key, KeyPage, Tenant } from '#api';
 import { api, newKey, rootKey, send, unique } from './support/cluster';
 import {
   answer,
@@ -13,6 +13,7 @@ import {
   menu,
   open,
   rows,
+  screenshots,
   settled,
   test,
   visit,
@@ -59,6 +60,51 @@ test('a key is shown once, and can be rotated and revoked', async ({ page }) => 
   await expect(row).toHaveCount(0);
 });
 
+test('an expired key is marked, and gets no new secret', async ({ page }) => {
+  const body = { description: 'Brief', grants: [{ role: 'reader' }], expires_in: '1s' };
+  const { id } = await api<Key>('POST /v1/keys', body);
+  await expect.poll(async () => (await api<Key>(`GET /v1/keys/${id}`)).expired).toBe(true);
+  expect(await (await send(`POST /v1/keys/${id}/rotate`, {})).json()).toMatchObject({ code: 'key_expired' });
+
+  await open(page, `/keys?search=${id}`);
+  await expect(rows(page, 'API keys')).toContainText(['Expired']);
+  await expect(rows(page, 'API keys').getByRole('button')).toHaveText(['Revoke']);
+  await screenshots(page, 'key-expired');
+});
+
+test('a pasted key finds its row, and no field puts its secret into a URL', async ({ page }) => {
+  const { id, secret } = await newKey('reader');
+  const { token } = await api<{ token: string }>('POST /v1/tokens', {}, secret);
+  const urls: string[] = [];
+  page.on('request', (request) => urls.push(request.url()));
+  page.on('framenavigated', (frame) => urls.push(frame.url()));
+
+  await open(page, '/keys');
+  await field(page, 'Name or id contains').fill(`Bearer ${secret}`);
+  await expect(page).toHaveURL(`/console/keys?search=${id}`);
+  await expect(rows(page, 'API keys')).toHaveText([new RegExp(id)]);
+  await expect(field(page, 'Name or id contains')).toHaveValue(id);
+
+  await visit(page, '/logs');
+  await field(page, 'Path contains').fill(token);
+  await button(page, 'Apply').click();
+  await expect(field(page, 'Path contains')).toHaveValue('(secret)');
+
+  await visit(page, '/new-namespace');
+  const preview = page.waitForRequest(`/v1/namespaces/${id}/preview`);
+  await field(page, 'Name').fill(secret);
+  await preview;
+  expect(urls.filter((url) => /tmk_|eyJ/.test(url))).toEqual([]);
+});
+
+test('a new key warns of a namespace that does not exist', async ({ page }) => {
+  await open(page, '/keys');
+  await button(page, 'New key').click();
+  await answer(page, 'Create key', { Description: 'Mistyped', Namespaces: 'invoices, invocies' });
+  await expect(dialog(page).locator('.notice')).toHaveText([/namespace invocies does not exist/]);
+  await screenshots(page, 'key-warning');
+});
+
 test('a tenant is created, given quotas and deleted', async ({ page }) => {
   const name = unique('branch');
   await open(page, '/keys');
@@ -76,8 +122,14 @@ test('a tenant is created, given quotas and deleted', async ({ page }) => {
   await expect(rows(page, 'Tenants', name)).toContainText(/20,000\s*777/);
   expect(Number((await api<Tenant>(`GET /v1/tenants/${name}`)).limits.namespaces)).toBe(777);
 
+  await link(page, name).click();
+  await link(page, 'Tenants').click();
+  await field(page, 'Name contains').fill(name);
+  await expect(page).toHaveURL(`/console/tenants?tenant=${name}&search=${name}`);
   await button(page, `Delete ${name}`).click();
   await answer(page, 'Delete tenant');
+  await expect(page.getByRole('banner')).toContainText('Tenant default');
+  await settled(page);
   await expect(rows(page, 'Tenants', name)).toHaveCount(0);
   expect((await send(`GET /v1/tenants/${name}`)).status).toBe(404);
 });

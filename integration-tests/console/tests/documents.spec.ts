@@ -10,12 +10,14 @@ import {
   expect,
   fact,
   field,
+  LAPTOP,
   link,
   menu,
   open,
   PHONE,
   rows,
   screenshot,
+  screenshots,
   showGaps,
   test,
 } from './support/console';
@@ -90,6 +92,11 @@ test('each gap is listed with its reason, the unexplained ones first', async ({ 
   await expect(rows(page, 'Gaps', `INV-${year}-000113 to INV-${year}-000114`)).toContainText('Unexplained');
   await expect(rows(page, 'Gaps', 'order-9020')).toContainText('Card declined');
   await expect(card(page, 'Totals and gaps')).toContainText('3 cancelled');
+
+  await page.setViewportSize(LAPTOP);
+  const table = page.getByRole('group', { name: 'Gaps' });
+  expect(await table.evaluate((element) => element.scrollWidth - element.clientWidth)).toBe(0);
+  await screenshots(page, 'gaps');
 });
 
 test('the report turns green only when every missing number has a reason', async ({ page }) => {
@@ -113,6 +120,12 @@ test('the report turns green only when every missing number has a reason', async
   await answer(page, 'Save reason', { Reason: 'Deleted draft' });
   await expect(report.locator('.good')).toHaveText('Every number is accounted for');
   await expect(rows(page, 'Gaps')).toContainText(['Test prints', 'Deleted draft']);
+
+  await button(page, `Edit reason for ${name}-0004`).click();
+  await expect(field(dialog(page), 'Reason')).toHaveValue('Deleted draft');
+  await screenshots(page, 'gap-edit');
+  await answer(page, 'Save reason', { Reason: 'Spoiled form' });
+  await expect(rows(page, 'Gaps')).toContainText(['Test prints', 'Spoiled form']);
 });
 
 test('documents without a ref are cancelled by their number', async ({ page }) => {
@@ -201,10 +214,11 @@ test('the CSV files have all pages of what the filters select', async ({ page })
   const lines = plain.text.trim().split(/\r?\n/);
   expect(lines).toHaveLength(1 + 137);
   expect(lines[0]).toMatch(/^id,ref,/);
-  expect(lines.at(-1)).toContain(`INV-${year}-000140,order-7140,`);
+  expect(lines[1]).toContain(`INV-${year}-000140,order-7140,`);
 
   const spreadsheet = await download(page, 'documents', 'CSV for spreadsheets');
   expect(spreadsheet.text).toMatch(/^\uFEFFid,ref,/);
+  expect(spreadsheet.text).toContain(`${await rows(page, 'Documents').locator('.who').first().innerText()} (key:`);
 
   const gaps = await download(page, 'gaps');
   expect(gaps.name).toBe(`invoices-gaps-${year}.csv`);

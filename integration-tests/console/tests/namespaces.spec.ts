@@ -1,6 +1,21 @@
 import type { Namespace } from '#api';
-import { api, issue, newSequence, send, unique } from './support/cluster';
-import { answer, button, card, dialog, expect, fact, field, heading, link, open, rows, test } from './support/console';
+import { api, issue, newKey, newSequence, send, unique } from './support/cluster';
+import {
+  answer,
+  button,
+  card,
+  dialog,
+  expect,
+  fact,
+  field,
+  heading,
+  link,
+  menu,
+  open,
+  rows,
+  screenshots,
+  test,
+} from './support/console';
 
 test('the list is searched while typing, and paged by the server', async ({ page }) => {
   const prefix = unique('paged');
@@ -190,6 +205,48 @@ test("the form asks about another system's numbers instead of warning about a hi
   await link(page, 'Namespace').click();
   await expect(preview.locator('.notice')).toHaveText([/Has another system issued these numbers\?/]);
   await expect(link(preview, 'Continue after its last number')).toBeVisible();
+});
+
+test('a counter that should continue is not forgotten until it does', async ({ page }) => {
+  const name = unique('counter');
+  await open(page, '/new-namespace');
+  await page.getByText('Order number').click();
+  await field(page, 'Name').fill(name);
+  await field(page, 'Template').fill('CONTINUED-{seq:6}');
+  await field(page, 'Has another system issued these numbers?').selectOption('yes');
+  await button(page, 'Create namespace').click();
+  const last = field(page, 'Last number of the previous system');
+  await last.fill('soon');
+  await button(page, 'Preview').click();
+  await expect(page.getByRole('alert')).toContainText('Check the last number');
+  await screenshots(page, 'continue-refused');
+
+  await link(menu(page), 'Transactions').click();
+  await page.reload();
+  const reminder = page.getByText(`${name} would repeat the numbers`);
+  await expect(reminder).toBeVisible();
+  await screenshots(page, 'continue-reminder');
+  await link(page, 'Enter its last number').click();
+  await last.fill('48211');
+  await button(page, 'Preview').click();
+  await button(page, 'Continue from here').click();
+  await answer(page, 'Continue numbering');
+  await expect(reminder).toHaveCount(0);
+  expect(await issue(name)).toBe('CONTINUED-048212');
+});
+
+test('a namespace offers nothing that must fail', async ({ page }) => {
+  await open(page, '/namespaces/default');
+  await expect(link(page, 'Edit')).toBeVisible();
+  await expect(button(page, 'Delete')).toHaveCount(0);
+  await expect(card(page, 'Request an ID')).toBeVisible();
+
+  await button(page, 'Sign out').click();
+  await expect(heading(page)).toHaveText('Sign in to Tidemark');
+  await open(page, '/namespaces/default', (await newKey('reader')).secret);
+  await expect(card(page, 'Rule')).toBeVisible();
+  await expect(card(page, 'Request an ID')).toHaveCount(0);
+  await screenshots(page, 'namespace-reader');
 });
 
 test('an opaque sequence is not offered to continue other numbers', async ({ page }) => {

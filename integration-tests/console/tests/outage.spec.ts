@@ -66,6 +66,10 @@ test('an open console reports the loss of the leader, of the quorum and of its o
     await expect(card(page, 'Error rate').locator('.figure.bad')).toHaveText(/[1-9].*%/);
     await expectStatus(page, 'The cluster has no quorum', 'outage-quorum');
 
+    // The node stops issuing from memory only after a minute.
+    await page.route('/health/issuing', (route) => route.fulfill({ status: 503, json: { status: 'down' } }));
+    await expect(status(page)).toContainText(`${serving.name} issues no IDs`);
+
     await link(menu(page), 'Transactions').click();
     await expect(page.getByRole('alert')).toContainText(/quorum[\s\S]*Retrying/i);
     await expect(health(page)).toHaveText('No quorum');

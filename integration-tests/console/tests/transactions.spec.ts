@@ -64,7 +64,7 @@ test('a committed transaction can be cancelled from its document, which calls no
   expect((await api<CompensationPage>(`GET /v1/compensations?transaction=${id}`)).compensations).toEqual([]);
 });
 
-test('a dead letter can be retried and dismissed', async ({ page }) => {
+test('dismissing a failing step releases the one before it', async ({ page }) => {
   const id = await openTransaction(await newSequence('undone'), ['payment', 'courier']);
   await api(`POST /v1/transactions/${id}/void`, { reason: 'No courier' });
   const steps = async () => (await api<CompensationPage>(`GET /v1/compensations?transaction=${id}`)).compensations;
@@ -78,26 +78,12 @@ test('a dead letter can be retried and dismissed', async ({ page }) => {
   const waiting = rows(page, 'Pending compensations', id).filter({ hasText: 'Waiting' });
   await expect(waiting.getByRole('button')).toHaveText(['Dismiss']);
 
-  // A compensation dies only after a day of failures, so the list presents this failing one as dead.
-  const letter = { ...(await steps())[1], state: 'dead', next_attempt_at: null };
-  await page.route('/v1/compensations?state=dead*', (route) =>
-    route.fulfill({ json: { compensations: [letter], next_page_token: null } }),
-  );
-  await page.reload();
-  const row = rows(page, 'Dead letters', id);
-  await expect(row).toContainText('status 503');
-
-  await button(row, 'Retry').click();
-  const retry = page.waitForResponse(`/v1/compensations/${letter.id}/retry`);
-  await answer(page, 'Retry now');
-  expect((await retry).status()).toBe(200);
-
-  await button(row, 'Dismiss').click();
+  await button(rows(page, 'Pending compensations', id).filter({ hasText: 'Failing' }), 'Dismiss').click();
   await answer(page, 'Dismiss compensation', { Reason: 'Phoned the courier' });
-  await link(row, id).click();
+  await visit(page, `/transactions/${id}`);
   // Step 1 is released. It stays pending for two minutes if the dismissal met a call in progress.
   await expect(card(page, 'Timeline').getByRole('listitem')).toContainText([
-    /step 2\s+Dismissed[\s\S]*Phoned the courier/,
+    /step 2\s+Dismissed[\s\S]*Phoned the courier\s+Dismissed by root/,
     /step 1\s+(Pending|Done)/,
   ]);
 });

@@ -103,6 +103,15 @@ test('a field that is emptied or no longer applies is removed', () => {
   expect(patchAfter({ reset: 'none' })).toEqual({ reset: 'none', late: null });
 });
 
+test('numbers may be grouped as pages show them', () => {
+  expect(patchAfter({ start: '48,211', max: '1 000 000', step: '1,5', description: '1,000' })).toEqual({
+    start: '48211',
+    max: '1000000',
+    step: '1,5',
+    description: '1,000',
+  });
+});
+
 test('labels are added and removed one by one', () => {
   expect(patchAfter({ labels: 'query=a=b\n\n owner = ana ' })).toEqual({
     labels: { team: null, query: 'a=b', owner: 'ana' },
@@ -167,4 +176,13 @@ test('the verdict says whether the cluster serves, and how many failures it surv
   expect(verdict([leader, up, up], ['warning', 'requests'])).toMatch(/^warning: .*failing some requests/);
   expect(verdict([leader, up, drained], ['warning', 'requests'])).toContain('serving without n3');
   expect(verdict([leader, up, up], ['critical', 'disk'])).toMatch(/^warning: .*serving, but needs attention/);
+});
+
+test('without a quorum or a leader, the verdict says whether the node still issues IDs', () => {
+  for (const state of ['down', 'up']) {
+    const members = ['up', state, state].map((each, n) => ({ name: `n${n + 1}`, role: 'voter', state: each }));
+    const cluster = { members, issuers: [], self: 'n1' } as unknown as Cluster;
+    expect(verdictOf(cluster, []).detail).toContain('n1 issues only the IDs that it has reserved');
+    expect(verdictOf({ ...cluster, stopped: true }, []).detail).toContain('n1 issues no IDs');
+  }
 });

@@ -13,6 +13,7 @@ import {
   open,
   rows,
   screenshot,
+  screenshots,
   search,
   test,
   upload,
@@ -92,6 +93,23 @@ test('closing shows what is unfinished first, and can be undone', async ({ page 
   await button(card(page, 'closed through 2024-11-30'), 'Reopen…').click();
   await answer(page, 'Reopen the books');
   await expect(card(page, 'The books are open')).toBeVisible();
+});
+
+test("closing tells of someone else's change in plain words", async ({ page }) => {
+  const { name } = await oldYear();
+  await open(page, `/documents/${name}/close?through=2024-06-30`);
+  await button(page, 'Close through 2024-06-30…').click();
+  await api(`PATCH /v1/namespaces/${name}`, { closed_through: '2024-12-31' });
+  await answer(page, 'Close the books');
+  await expect(dialog(page).getByRole('alert')).toContainText(/Changed by someone else\s*Nothing was saved/);
+  await screenshots(page, 'close-conflict');
+});
+
+test('a comparison without a response does not suggest that something has changed', async ({ page }) => {
+  await open(page, '/documents/invoices/reconcile');
+  await page.route(/documents\/reconcile/, (route) => route.abort());
+  await upload(page, ['id', '1']);
+  await expect(page.getByRole('alert')).toContainText('did not respond. Check your connection');
 });
 
 test('a transaction that closing would strand must end first', async ({ page }) => {

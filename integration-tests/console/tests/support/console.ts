@@ -14,11 +14,12 @@ let sharedContext: BrowserContext | undefined;
 
 /** Records script errors, CSP violations, requests to another origin, and responses with 403 or 500. */
 async function watchedContext(browser: Browser) {
-  const context = await browser.newContext();
+  const context = await browser.newContext({ ignoreHTTPSErrors: true }); // The tests' CA is not the browser's.
   context.on('weberror', (error) => faults.push(`script error: ${error.error().stack}`));
   context.on('request', (request) => {
     const url = new URL(request.url());
-    if (url.protocol !== 'data:' && url.origin !== origin) faults.push(`other origin: ${url}`);
+    if (url.protocol === 'data:' || request.isNavigationRequest()) return;
+    if (url.origin !== new URL(request.frame().url()).origin) faults.push(`other origin: ${url}`);
   });
   context.on('response', (response) => {
     if ([403, 500].includes(response.status())) faults.push(`${response.status()}: ${response.url()}`);
@@ -91,6 +92,7 @@ export const status = (page: Page) => page.getByRole('region', { name: 'Status' 
 export const findings = (page: Page) => page.getByRole('region', { name: 'Findings' });
 export const health = (page: Page) => page.getByRole('status', { name: 'Health' });
 
+export const LAPTOP = { width: 1280, height: 800 };
 export const PHONE = { width: 390, height: 844 };
 
 /** Chooses an action, such as "Cancel", from the menu of a document's row. */
@@ -143,4 +145,15 @@ export async function downloadWith(trigger: Locator) {
 export async function screenshot(page: Page, name: string, { fullPage = true } = {}) {
   const directory = process.env.CONSOLE_SCREENSHOTS;
   if (directory) await page.screenshot({ path: join(directory, `${name}.png`), fullPage });
+}
+
+/** Saves pictures of the page on a small laptop and on a phone, if CONSOLE_SCREENSHOTS names a directory. */
+export async function screenshots(page: Page, name: string) {
+  const before = page.viewportSize();
+  if (!process.env.CONSOLE_SCREENSHOTS || !before) return;
+  for (const size of [LAPTOP, PHONE]) {
+    await page.setViewportSize(size);
+    await screenshot(page, `${name}-${size.width}`);
+  }
+  await page.setViewportSize(before);
 }

@@ -83,7 +83,7 @@ function showSignIn(reason) {
 
 /** Loads the console anew, so that nothing of the caller's data stays in memory. */
 function signOut() {
-  credential.clear();
+  sessionStorage.clear();
   location.assign('/console');
 }
 

@@ -4,10 +4,11 @@
 /** @import { FormValues } from './ui/form.js' */
 import { html, nothing } from 'lit-html';
 import { keyed } from 'lit-html/directives/keyed.js';
-import { credential, curl, selectedTenant } from './core/api.js';
+import { credential, curl, selectedTenant, withoutSecret } from './core/api.js';
 import { briefHealth } from './core/health.js';
 import { href, navigate } from './core/router.js';
 import { askToSignIn, can, currentTenant, session } from './core/session.js';
+import { reminders } from './pages/register/reminder.js';
 import { allowedSections } from './routes.js';
 import { inform, toast } from './ui/dialog.js';
 import { onSubmit } from './ui/form.js';
@@ -16,7 +17,6 @@ import { icon } from './ui/icons.js';
 import { copyable } from './ui/parts.js';
 
 const THEME = 'tidemark.theme';
-const SECRET = /tmk_[a-z0-9]{16}_|eyJ[\w-]+\.eyJ[\w-]+\./;
 
 /**
  * @param {Page & { section?: string }} page
@@ -42,6 +42,7 @@ export function shell(page, view, signOut) {
           <h1 tabindex="-1"><bdi>${page.title}</bdi></h1>
           <div class="actions">${commandsButton(view)}${page.actions?.()}</div>
         </header>
+        ${reminders(view)}
         ${keyed(location.pathname, page.content())}
       </main>
       <div id="toasts" role="status"></div>
@@ -80,8 +81,8 @@ function searchBox(view) {
 
 /** @param {FormValues} values */
 function search({ q = '' }) {
-  // The text becomes part of the URL, which browsers and proxies record.
-  if (SECRET.test(q)) toast("That looks like an API key or a token, so it wasn't sent. Keys are listed under Access.");
+  if (withoutSecret(q) !== q)
+    toast("That looks like an API key or a token, so it wasn't sent. Keys are listed under Access.");
   else navigate(href('/search', { q }));
 }
 

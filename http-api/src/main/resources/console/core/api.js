@@ -18,6 +18,8 @@ const CREDENTIAL = 'tidemark.credential';
 const TIMEOUT_MILLIS = 15_000;
 const UPLOAD_TIMEOUT_MILLIS = 600_000;
 const CLUSTER_WIDE = /^\/(logs|health|v1\/(caller|cluster|tenants|usage))/;
+const API_KEY = /tmk_([a-z0-9]{16})/;
+const OTHER_SECRET = /eyJ[\w-]+\.eyJ[\w-]+\.|whsec_[\w+/]{16}/;
 
 /** A failed request. The status is 0 if there was no response. */
 export class ApiError extends Error {
@@ -55,12 +57,28 @@ export const credential = {
 };
 
 /**
+ * Replaces text that contains an API key with the key's id, and hides any other secret.
+ * @param {string} text
+ */
+export function withoutSecret(text) {
+  return text.match(API_KEY)?.[1] ?? (OTHER_SECRET.test(text) ? '(secret)' : text);
+}
+
+/**
+ * Encodes a part of a URL. Browsers and proxies record URLs, so a secret that was pasted by mistake stays out.
+ * @param {string | number} value
+ */
+function encode(value) {
+  return encodeURIComponent(withoutSecret(String(value)));
+}
+
+/**
  * A template tag that encodes each value as one path segment.
  * @param {TemplateStringsArray} parts
  * @param {string[]} values
  */
 export function path(parts, ...values) {
-  return String.raw(parts, ...values.map(encodeURIComponent));
+  return String.raw(parts, ...values.map(encode));
 }
 
 /**
@@ -71,7 +89,7 @@ export function withQuery(base, query) {
   const pairs = Object.entries(query)
     .flatMap(([name, values]) => [values].flat().map((value) => ({ name, value })))
     .filter(({ value }) => (value ?? '') !== '')
-    .map(({ name, value }) => `${encodeURIComponent(name)}=${encodeURIComponent(String(value))}`);
+    .map(({ name, value }) => `${encodeURIComponent(name)}=${encode(value ?? '')}`);
   return pairs.length === 0 ? base : `${base}?${pairs.join('&')}`;
 }
 
@@ -111,14 +129,29 @@ export async function send(request, signal) {
     .finally(() => clearTimeout(timer));
   if (response.ok) return response;
 
+  if (response.status === 412 && headers.has('If-Match')) {
+    throw new ApiError(412, {
+      title: 'Changed by someone else',
+      detail: 'Nothing was saved. Reload this page to see their change, and then repeat yours.',
+    });
+  }
   const error = new ApiError(response.status, await response.json().catch(() => ({})));
   if (error.status === 401) dispatchEvent(new CustomEvent('unauthenticated', { detail: error }));
   throw error;
 }
 
+/**
+ * Previews, comparisons and dry runs are posted, but change nothing.
+ * @param {ApiRequest} request
+ */
+function isChange({ method, path, query, body }) {
+  if (method === 'POST' && /\/(preview|reconcile)$/.test(path)) return false;
+  return method !== undefined && !query?.dry_run && !Object(body).dry_run;
+}
+
 /** @param {ApiRequest} request */
 function noResponse(request) {
-  const advice = request.method
+  const advice = isChange(request)
     ? 'The change may or may not have been made. Check before you repeat it.'
     : 'Check your connection, or open the console on another node.';
   return new ApiError(0, { title: 'No response', detail: `${location.host} did not respond. ${advice}` });

@@ -1,8 +1,9 @@
 // Follows the cluster's health for as long as the caller is signed in, whichever page is open.
 
-/** @import { Cluster, Findings } from '#api' */
-/** @import { Verdict } from './verdict.js' */
+/** @import { Findings } from '#api' */
+/** @import { ClusterStatus, Verdict } from './verdict.js' */
 /** @import { Resource } from './view.js' */
+import { ApiError, send } from './api.js';
 import { currentPage } from './router.js';
 import { can } from './session.js';
 import { verdictOf } from './verdict.js';
@@ -13,7 +14,7 @@ const ELSEWHERE_MILLIS = 10_000;
 
 /**
  * A caller who may not monitor the cluster learns only the readiness of this node, which is public.
- * @type {{ view?: View, cluster?: Resource<Cluster>, findings?: Resource<Findings>, readiness?: Resource<unknown> }}
+ * @type {{ view?: View, cluster?: Resource<ClusterStatus>, findings?: Resource<Findings>, readiness?: Resource<unknown> }}
  */
 export let health = {};
 
@@ -29,9 +30,24 @@ export function watchHealth(redraw) {
     ? {
         view,
         findings: view.load({ path: '/v1/cluster/findings' }, { every }),
-        cluster: view.load({ path: '/v1/cluster' }, { every }),
+        cluster: view.load({ path: '/v1/cluster' }, { every, read: readStatus }),
       }
     : { view, readiness: view.load({ path: '/health/readiness' }, { every }) };
+}
+
+/**
+ * Without a quorum, a node is not ready long before it stops issuing, so that takes another request.
+ * @param {Response} response
+ * @returns {Promise<ClusterStatus>}
+ */
+async function readStatus(response) {
+  const cluster = await response.json();
+  if (verdictOf(cluster, []).tone !== 'bad') return cluster;
+  const stopped = await send({ path: '/health/issuing' }).then(
+    () => false,
+    (thrown) => ApiError.of(thrown).status === 503,
+  );
+  return { ...cluster, stopped };
 }
 
 export function forgetHealth() {

@@ -10,17 +10,19 @@
  * @property {string} detail
  */
 
+/** @typedef {Cluster & { stopped?: boolean }} ClusterStatus stopped if the node no longer issues even from memory */
+
 /** A critical finding of these checks can mean that requests fail although every node is ready. */
 const REQUEST_CHECKS = ['progress', 'archive', 'rollback', 'history', 'clock'];
 
 const LIST = new Intl.ListFormat('en-GB');
 
 /**
- * @param {Cluster} cluster
+ * @param {ClusterStatus} cluster
  * @param {Finding[]} findings
  * @returns {Verdict}
  */
-export function verdictOf({ members, issuers, self }, findings) {
+export function verdictOf({ members, issuers, self, stopped }, findings) {
   const voters = members.filter((member) => member.role === 'voter');
   const responding = voters.filter((voter) => voter.state === 'up');
   const spareVoters = responding.length - (Math.floor(voters.length / 2) + 1);
@@ -29,13 +31,16 @@ export function verdictOf({ members, issuers, self }, findings) {
     .filter((voter) => voter.raft_role === 'leader')
     .sort((a, b) => Number(b.term) - Number(a.term));
   const unready = members.filter((member) => !isReady(member)).map((member) => member.name);
+  const meanwhile = stopped
+    ? `${self} issues no IDs until that is repaired.`
+    : `${self} issues only the IDs that it has reserved, and only for a short time.`;
 
   if (spareVoters < 0) {
     return {
       tone: 'bad',
       label: 'No quorum',
       title: 'The cluster has no quorum',
-      detail: `${self} reaches only ${responding.length} of ${voters.length} voters. Requests that need a quorum fail now, and the others soon.`,
+      detail: `${self} reaches only ${responding.length} of ${voters.length} voters. ${meanwhile}`,
     };
   }
   if (!leader) {
@@ -43,7 +48,7 @@ export function verdictOf({ members, issuers, self }, findings) {
       tone: 'bad',
       label: 'No leader',
       title: 'The cluster has no leader',
-      detail: 'An election takes a few seconds. Meanwhile, nodes issue only the IDs that they have reserved.',
+      detail: `An election should take a few seconds. ${meanwhile}`,
     };
   }
   if (unready.length === members.length && issuers.length === 0) {

@@ -8,7 +8,7 @@ import { here } from '../core/router.js';
 import { can } from '../core/session.js';
 import { ask, toast } from '../ui/dialog.js';
 import { filters } from '../ui/form.js';
-import { code, counted, label, relativeTime, time } from '../ui/format.js';
+import { code, counted, label, relativeTime, time, who } from '../ui/format.js';
 import { transactionLink } from '../ui/links.js';
 import { badge, card, loaded } from '../ui/parts.js';
 import { pagedTable } from '../ui/table.js';
@@ -54,7 +54,8 @@ function listOf(view, state) {
     { every: state === 'pending' ? REFRESH_MILLIS : undefined },
   );
   const name = state === 'dead' ? 'Dead letters' : `${label(state)} compensations`;
-  const hint = state === 'dead' ? 'A compensation becomes one when it is refused, or its retries have run out.' : '';
+  const hint =
+    state === 'dead' ? 'A compensation becomes one after about a day of failed attempts, or after a restore.' : '';
   return () =>
     card(
       name,
@@ -96,9 +97,10 @@ export function compensationBadge(compensation) {
 /** @param {Compensation} compensation */
 export function lastAttempt(compensation) {
   if (isWaiting(compensation)) return 'Later steps are undone first.';
-  const { attempts, last_status: status, reason, next_attempt_at: next } = compensation;
+  const { attempts, last_status: status, reason, next_attempt_at: next, state, by } = compensation;
   const summary = [attempts > 0 && counted(attempts, 'attempt'), status && `status ${status}`, reason];
-  return html`<bdi>${summary.filter(Boolean).join(' · ')}</bdi> ${next ? html`<div>Next attempt ${relativeTime(next)}</div>` : nothing}`;
+  return html`<bdi>${summary.filter(Boolean).join(' · ')}</bdi> ${next ? html`<div>Next attempt ${relativeTime(next)}</div>` : nothing}
+    ${state === 'dismissed' && by ? html`<div>Dismissed by ${who(by)}</div>` : nothing}`;
 }
 
 /**

@@ -144,11 +144,11 @@ function mayChange(key) {
 }
 
 /**
- * Only tenant default gets new secrets for cluster-wide roles.
+ * A new secret wouldn't extend an expired key. Only tenant default gets new secrets for cluster-wide roles.
  * @param {Key} key
  */
 function mayRotate(key) {
-  return currentTenant() === 'default' || hasOnlyTenantRoles(key);
+  return !key.expired && (currentTenant() === 'default' || hasOnlyTenantRoles(key));
 }
 
 /** @param {Key} key */
@@ -165,6 +165,7 @@ function titleOf({ id, description }) {
 function nameCell(key) {
   return html`
     <strong><bdi>${key.description}</bdi></strong> ${isOwn(key) ? badge('you', 'info') : nothing}
+    ${key.expired ? badge('expired') : nothing}
     <small>${code(key.id)}</small>
     ${key.warnings?.map((warning) => html`<small class="warning">${warning}</small>`)}`;
 }
@@ -261,6 +262,9 @@ async function showSecret(key) {
   if (!key?.key) return;
   await inform(
     'Copy the key now',
-    html`<p>It is shown only this once. Tidemark keeps just a hash of it.</p>${copyable(key.key)}`,
+    html`
+      <p>It is shown only this once. Tidemark keeps just a hash of it.</p>
+      ${copyable(key.key)}
+      ${key.warnings?.map((warning) => notice('warning', 'Warning', warning))}`,
   );
 }

@@ -15,6 +15,7 @@ import { code } from '../ui/format.js';
 import { card, empty, facts, failure, loaded } from '../ui/parts.js';
 import { previewedIds } from './namespace.js';
 import { isContinuable } from './register/frame.js';
+import { remindToContinue } from './register/reminder.js';
 import { saveWithRetention } from './retention.js';
 import { applicableFields, isFixed, PRESETS, patchOf, ruleOf, shownValue, valuesOfRule } from './rule-fields.js';
 
@@ -251,6 +252,7 @@ class Editor {
       const saved = await (this.#mayDeleteDocuments() ? saveWithRetention(request, this.view.signal) : call(request));
       if (saved) {
         const continues = this.#asksAboutPreviousSystem() && this.values.previous_system;
+        if (continues) remindToContinue(saved.name, true);
         navigate(href(continues ? path`/documents/${saved.name}/continue` : path`/namespaces/${saved.name}`));
         const kept = saved.kept ? ` It keeps these fields of the deleted one: ${saved.kept.join(', ')}.` : '';
         toast(`Saved namespace ${saved.name}.${kept}`);
@@ -276,15 +278,10 @@ class Editor {
         detail: `IDs may already have been issued under this name, so nothing was saved. For another format, create a namespace with another name and prefix. Details: ${error.message}`,
       });
     }
-    if (error.status !== 412) return error;
-    return new ApiError(
-      error.status,
-      this.stored
-        ? {
-            title: 'Changed by someone else',
-            detail: 'Reload this page to see the current rule, and repeat your change.',
-          }
-        : { title: 'The name is taken', detail: 'Choose another name, or edit the existing namespace.' },
-    );
+    if (error.status !== 412 || this.stored) return error;
+    return new ApiError(error.status, {
+      title: 'The name is taken',
+      detail: 'Choose another name, or edit the existing namespace.',
+    });
   }
 }

@@ -5,7 +5,7 @@
 import { html, nothing } from 'lit-html';
 import { ApiError, curl, path } from '../core/api.js';
 import { href, navigate } from '../core/router.js';
-import { can } from '../core/session.js';
+import { can, currentTenant } from '../core/session.js';
 import { ask, inform, toast } from '../ui/dialog.js';
 import { code, count, counted, time } from '../ui/format.js';
 import { card, copyable, facts, loaded, notice } from '../ui/parts.js';
@@ -54,9 +54,10 @@ function actions(namespace) {
   const { name } = namespace;
   const documents = html`<a class="button" href=${href(path`/documents/${name}`)}>Documents</a>`;
   if (!can('manage', name)) return documents;
+  const permanent = name === 'default' && currentTenant() === 'default';
   return html`
     ${documents}
-    <button type="button" @click=${() => remove(namespace)}>Delete</button>
+    ${permanent ? nothing : html`<button type="button" @click=${() => remove(namespace)}>Delete</button>`}
     <a class="button primary" href=${href(path`/namespaces/${name}/edit`)}>Edit</a>`;
 }
 
@@ -129,6 +130,7 @@ function rule(namespace) {
  * @param {() => void} reload
  */
 function howToUse({ name, mode, frozen, series_counter: hasSeries, allowed_series: allowed }, reload) {
+  if (!can('issue', name)) return nothing;
   const gapless = mode === 'gapless';
   const body = {
     namespace: name,
@@ -150,7 +152,7 @@ function howToUse({ name, mode, frozen, series_counter: hasSeries, allowed_serie
   }
 
   // A trial would leave a document in the books, or open a series.
-  const mayTry = can('issue', name) && !gapless && !hasSeries;
+  const mayTry = !gapless && !hasSeries;
   return card(
     'Request an ID',
     copyable(curl(request)),

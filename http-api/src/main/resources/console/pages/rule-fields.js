@@ -134,6 +134,8 @@ const FIELDS = [
   { name: 'labels', label: 'Labels', type: 'lines', hint: 'One name=value per line.', advanced: true },
 ];
 
+const NUMBERS = ['start', 'step', 'max', 'max_length'];
+
 /** Settings that the form doesn't offer. They keep their values, and the preview needs them. */
 const OTHER_SETTINGS = /** @type {const} */ ([
   'range_size_min',
@@ -230,7 +232,10 @@ export function valuesOfRule(namespace) {
  * @returns {Record<string, unknown>}
  */
 export function ruleOf(values, stored) {
-  const given = applicableFields(values).map(({ name }) => [name, values[name] || null]);
+  const given = applicableFields(values).map(({ name }) => {
+    const text = values[name] ?? '';
+    return [name, (NUMBERS.includes(name) ? ungrouped(text) : text) || null];
+  });
   const { preset, epoch, labels, ...rule } = Object.fromEntries(given);
   const others = Object.fromEntries(OTHER_SETTINGS.map((name) => [name, stored?.[name]]));
   const fields = {
@@ -263,6 +268,14 @@ export function patchOf(values, stored) {
     patch.labels = { ...Object.fromEntries(Object.keys(stored.labels).map((name) => [name, null])), ...patch.labels };
   }
   return patch;
+}
+
+/**
+ * Removes the separators from a number such as 48,211, which is how pages show it. Other text stays as it is.
+ * @param {string} text
+ */
+export function ungrouped(text) {
+  return /^\d{1,3}([, ]\d{3})+$/.test(text) ? text.replace(/\D/g, '') : text;
 }
 
 /** @param {string} text */

@@ -2,11 +2,12 @@
 
 /** @import { Namespace, Tenant } from '#api' */
 import { html } from 'lit-html';
-import { ApiError, call, path } from '../core/api.js';
+import { ApiError, call, path, selectedTenant } from '../core/api.js';
 import { href, navigate } from '../core/router.js';
 import { session } from '../core/session.js';
 import { ask, inform, toast } from '../ui/dialog.js';
 import { code, counted } from '../ui/format.js';
+import { ungrouped } from './rule-fields.js';
 import { QUOTAS, SUSPENSION } from './usage.js';
 
 export const AFTER_A_PURGE =
@@ -81,8 +82,8 @@ async function requireFree(name) {
  */
 function wholeNumber(label, text) {
   if (!text) return null;
-  const number = /^(\d+|\d{1,3}([, ]\d{3})+)$/.test(text) ? Number(text.replace(/\D/g, '')) : Number.NaN;
-  if (Number.isSafeInteger(number)) return number;
+  const digits = ungrouped(text);
+  if (/^\d+$/.test(digits) && Number.isSafeInteger(Number(digits))) return Number(digits);
   throw new ApiError(422, {
     title: `${label} is not valid`,
     detail: 'Enter a whole number of up to 15 digits, or nothing for no limit.',
@@ -128,7 +129,9 @@ async function remove({ name, keys }) {
     destructive: true,
     request: () => ({ method: 'DELETE', path: path`/v1/tenants/${name}` }),
   });
-  if (deleted) toast(`Deleted tenant ${name}.`);
+  if (!deleted) return;
+  if (selectedTenant() === name) navigate(href('/tenants', { tenant: null }));
+  toast(`Deleted tenant ${name}.`);
 }
 
 /** @param {Tenant} tenant */

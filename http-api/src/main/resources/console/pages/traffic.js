@@ -12,6 +12,7 @@ import { card } from '../ui/parts.js';
 const POLL_MILLIS = 2000;
 const WINDOW_SECONDS = 300;
 const ERRORS_SECONDS = 15;
+const LATENCY_SCOPE = 'Only the wait for the cluster, without HTTP or the network.';
 
 /** Outlives the page, so that the charts continue after a visit to another. @type {Sample[]} */
 let samples = [];
@@ -64,7 +65,7 @@ export function trafficCharts(view) {
       <div class="columns three">
         ${card('IDs per second', rate.element, figure(compact(now?.idsPerSecond)))}
         ${card('Error rate', errors.element, figure(percent(failing), failing ? 'bad' : ''))}
-        ${card(html`Latency <span class="muted">· 99% within</span>`, latency.element, figure(millis(now?.p99Millis)))}
+        ${card(html`Latency <span class="muted">· 99% within</span>`, html`${latency.element}<small>${LATENCY_SCOPE}</small>`, figure(millis(now?.p99Millis)))}
       </div>`;
   };
 }

@@ -11,6 +11,7 @@ import { field, onSubmit } from '../../ui/form.js';
 import { code, count } from '../../ui/format.js';
 import { card, facts, failure, notice } from '../../ui/parts.js';
 import { registerTab } from './frame.js';
+import { remindToContinue } from './reminder.js';
 
 /**
  * @param {View} view
@@ -38,6 +39,8 @@ export function continuePage(view, name) {
       current.line = await call(dryRun, view.signal);
     } catch (thrown) {
       current.error = ApiError.of(thrown);
+      // The API's title for this is "Invalid rule", but the user has entered no rule.
+      if (current.error.fields.some((each) => each.field === 'after')) current.error.title = 'Check the last number';
     }
     view.redraw();
   }
@@ -53,6 +56,7 @@ export function continuePage(view, name) {
       request: () => request({ ...attempt.values }),
     });
     if (!moved) return;
+    remindToContinue(name, false);
     navigate(href(path`/documents/${name}`, { period: moved.period, series: moved.series }));
     toast(nextNumber(moved));
   }

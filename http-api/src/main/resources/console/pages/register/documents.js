@@ -61,13 +61,16 @@ function register(view, namespace) {
   const { name } = namespace;
   const { state, page, order = 'newest' } = view.query;
   const scope = scopeOf(view, namespace);
-  const documentsRequest = { path: path`/v1/namespaces/${name}/documents`, query: { ...scopeQuery(scope), state } };
+  const documentsRequest = {
+    path: path`/v1/namespaces/${name}/documents`,
+    query: { ...scopeQuery(scope), state, order },
+  };
   const gapsRequest = { path: path`/v1/namespaces/${name}/gaps`, query: scope };
 
   /** @type {Resource<DocumentPage>} */
   const documents = view.load({
     ...documentsRequest,
-    query: { ...documentsRequest.query, order, page_token: page, limit: 50 },
+    query: { ...documentsRequest.query, page_token: page, limit: 50 },
   });
   /** @type {Resource<Gaps> | undefined} */
   const gaps = namespace.kind === 'sequence' ? view.load(gapsRequest) : undefined;
@@ -183,8 +186,8 @@ function downloadButton(what, request, nameParts) {
       html`
         <p>${code(fileName)} has all ${what} that the filters select.</p>
         <div>
-          <button type="button" @click=${save({ excel: 'true', separator })}>${icon('download')}CSV for spreadsheets</button>
-          <small>Opens in Excel with leading zeros and accents intact.</small>
+          <button type="button" @click=${save({ excel: 'true', separator, names: 'true' })}>${icon('download')}CSV for spreadsheets</button>
+          <small>Names people and applications, and opens in Excel with leading zeros and accents intact.</small>
         </div>
         <div>
           <button type="button" @click=${save({})}>${icon('download')}Plain CSV</button>

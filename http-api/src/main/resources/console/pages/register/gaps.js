@@ -136,7 +136,10 @@ function totals(report, namespace) {
  */
 function gapsTable(namespace, gaps, reload) {
   return table('Gaps', gaps, [
-    ['Gap', (gap) => code(span(gap))],
+    [
+      'Gap',
+      ({ first, last }) => html`${code(first)} ${first === last ? nothing : html`<small>to ${code(last)}</small>`}`,
+    ],
     ['Numbers', (gap) => count(gap.count), 'number'],
     ['Cause', causeBadge],
     [
@@ -145,10 +148,17 @@ function gapsTable(namespace, gaps, reload) {
         html`${prose(gap.reason)}${gap.transaction ? html`<small>${transactionLink(gap.transaction)}</small>` : nothing}`,
       'text',
     ],
-    ['Recorded', (gap) => time(gap.time)],
-    ['By', (gap) => who(gap.by)],
+    ['Recorded', (gap) => html`${time(gap.time)}${gap.by ? html`<small>by ${who(gap.by)}</small>` : nothing}`],
     ['Actions', (gap) => explainButton(namespace, gap, reload), 'buttons'],
   ]);
+}
+
+/**
+ * Imports and restores give no reason, so theirs can be corrected. That of a raise or a continuation is final.
+ * @param {Gap} gap
+ */
+function takesReason({ cause, reason }) {
+  return ['not_imported', 'restored'].includes(cause) || (['raised', 'external'].includes(cause) && !reason);
 }
 
 /**
@@ -157,7 +167,10 @@ function gapsTable(namespace, gaps, reload) {
  * @param {() => void} reload
  */
 export function explainButton(namespace, gap, reload) {
-  if (!isUnexplained(gap) || !can('manage', namespace)) return nothing;
+  if (!takesReason(gap) || !can('manage', namespace)) return nothing;
+  const [action, title] = gap.reason
+    ? ['Edit reason', `Edit reason for ${span(gap)}`]
+    : ['Explain', `Explain ${span(gap)}`];
   const part = [
     { name: 'first', label: 'First number', value: gap.first, required: true },
     { name: 'last', label: 'Last number', value: gap.last, required: true, hint: 'Change these to explain only some.' },
@@ -165,9 +178,12 @@ export function explainButton(namespace, gap, reload) {
 
   async function explain() {
     const explained = await ask({
-      title: `Explain ${span(gap)}`,
+      title,
       text: 'Auditors see your reason and your name. If a document turns up later, you can still import it.',
-      fields: [{ name: 'reason', label: 'Reason', required: true }, ...(gap.first === gap.last ? [] : part)],
+      fields: [
+        { name: 'reason', label: 'Reason', value: gap.reason, required: true },
+        ...(gap.first === gap.last ? [] : part),
+      ],
       confirm: 'Save reason',
       request: (values) => ({
         method: 'POST',
@@ -178,5 +194,5 @@ export function explainButton(namespace, gap, reload) {
     if (explained) toast('Saved the reason.');
     reload();
   }
-  return html`<button type="button" aria-label="Explain ${span(gap)}" @click=${explain}>Explain</button>`;
+  return html`<button type="button" aria-label=${title} @click=${explain}>${action}</button>`;
 }
