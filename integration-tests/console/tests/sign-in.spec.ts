@@ -1,4 +1,5 @@
-import { api, newKey, rootKey } from './support/cluster';
+import { generateKeyPairSync, sign } from 'node:crypto';
+import { api, newKey, rootKey, unique } from './support/cluster';
 import { button, expect, field, heading, link, menu, open, rows, signIn, test } from './support/console';
 
 test('a wrong key is refused with a reason, and the right one then works', async ({ page }) => {
@@ -36,6 +37,38 @@ test('a token signs in with the rights of its key', async ({ page }) => {
   await open(page, '/namespaces?search=invoices', token);
   await expect(rows(page, 'Namespaces')).toContainText(['invoices']);
   await expect(menu(page).getByRole('link')).toHaveText(['Namespaces', 'Documents', 'Transactions']);
+});
+
+test("an identity provider's token signs in, until the provider is no longer trusted", async ({ page }) => {
+  const name = unique('sso');
+  const [iss, aud] = [`https://${name}.example`, 'tidemark'];
+  const { publicKey, privateKey } = generateKeyPairSync('ec', { namedCurve: 'P-256' });
+  await api(`PUT /v1/token-issuers/${name}`, {
+    issuer: iss,
+    audience: aud,
+    algorithms: ['ES256'],
+    subjects: ['ann'],
+    grants: [{ role: 'admin' }],
+    jwks: { keys: [{ ...publicKey.export({ format: 'jwk' }), kid: 'k1' }] },
+  });
+  const now = Math.floor(Date.now() / 1000);
+  const signed = [
+    { alg: 'ES256', kid: 'k1' },
+    { iss, aud, sub: 'ann', iat: now, exp: now + 900 },
+  ]
+    .map((part) => Buffer.from(JSON.stringify(part)).toString('base64url'))
+    .join('.');
+  const signature = sign('sha256', Buffer.from(signed), { key: privateKey, dsaEncoding: 'ieee-p1363' });
+
+  await open(page, '/keys', `${signed}.${signature.toString('base64url')}`);
+  await expect(page.getByRole('banner')).toContainText(`token:${name}:ann`);
+  // Only an API key can change keys.
+  await expect(rows(page, 'API keys')).not.toHaveCount(0);
+  await expect(page.getByRole('main').getByRole('button', { name: /^(New key|Rotate|Revoke)/ })).toHaveCount(0);
+
+  await api(`DELETE /v1/token-issuers/${name}`);
+  await page.reload();
+  await expect(heading(page)).toHaveText('Sign in to Tidemark');
 });
 
 test('a shared URL survives signing in and reloading', async ({ page }) => {

@@ -6,11 +6,14 @@ import type { Key, Namespace } from '#api';
 
 const output = readFileSync(new URL('../../target/demo.log', import.meta.url), 'utf8');
 
-export const nodes = [...output.matchAll(/^(n\d) +(http:\S+) +\S+ +(\d+) /gm)].map(([, name, url, pid]) => ({
-  name,
-  url,
-  pid: Number(pid),
-}));
+export const nodes = [...output.matchAll(/^(n\d) +(http:\S+) +\S+:(\d+) +(\d+) /gm)].map(
+  ([, name, url, raftPort, pid]) => ({
+    name,
+    url,
+    raftPort: Number(raftPort),
+    pid: Number(pid),
+  }),
+);
 
 /** The node that serves the console. It also gets the tests' own requests, so it has seen their effects. */
 export const origin = nodes[0].url;
