@@ -28,6 +28,7 @@ const PAGES = {
   overview: '/overview',
   search: '/search?q=order-9004',
   namespaces: '/namespaces',
+  'deleted-namespaces': '/namespaces?deleted=true',
   namespace: '/namespaces/invoices',
   'new-namespace': '/new-namespace',
   editor: '/namespaces/invoices/edit',

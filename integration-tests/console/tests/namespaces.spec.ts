@@ -187,6 +187,29 @@ test('deleting asks first', async ({ page }) => {
   await expect(page.getByRole('alert')).toContainText(name);
 });
 
+test('a deleted name shows its next number, and its namespace comes back as it was', async ({ page }) => {
+  const name = unique('undeleted');
+  const template = `${name}/{seq:3}`;
+  const rule = { template, max: '77', description: 'Spare parts', labels: { team: 'x' } };
+  await api(`PUT /v1/namespaces/${name}`, { kind: 'sequence', mode: 'gapless', ...rule });
+  await issue(name, 'a');
+  await api(`DELETE /v1/namespaces/${name}`);
+
+  await open(page, '/new-namespace');
+  await field(page, 'Name').fill(name);
+  await field(page, 'Restart counting').selectOption('none');
+  await field(page, 'Template').fill(template);
+  await expect(card(page, 'Preview').getByRole('listitem').first()).toHaveText(`${name}/002`);
+  await link(page, 'undelete it').click();
+  await expect(heading(page)).toHaveText('Deleted namespaces');
+  await expect(rows(page, 'Namespaces')).toContainText(['Spare parts']);
+
+  await button(page, `Undelete ${name}`).click();
+  await answer(page, 'Undelete namespace');
+  await expect(heading(page)).toHaveText(name);
+  expect(await api(`GET /v1/namespaces/${name}`)).toMatchObject(rule);
+});
+
 test("the form asks about another system's numbers instead of warning about a hidden field", async ({ page }) => {
   const name = unique('moved');
   await open(page, '/new-namespace');

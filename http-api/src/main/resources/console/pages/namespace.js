@@ -9,7 +9,7 @@ import { can, currentTenant } from '../core/session.js';
 import { ask, inform, toast } from '../ui/dialog.js';
 import { code, count, counted, time } from '../ui/format.js';
 import { card, copyable, facts, loaded, notice } from '../ui/parts.js';
-import { exhaustion, kindOf, rateOf } from './namespaces.js';
+import { deletedUrl, exhaustion, kindOf, rateOf } from './namespaces.js';
 import { isContinuable } from './register/frame.js';
 import { retentionNotice } from './retention.js';
 
@@ -17,6 +17,9 @@ const REFRESH_MILLIS = 5000;
 
 /** The API's warning that an open past period may have been numbered elsewhere. It names a field and a command. */
 const UNUSED_PERIODS = /^late opens periods/;
+
+/** The API's warning that a new rule has the name of a deleted namespace. */
+const DELETED_NAME = /^this name was deleted/;
 
 /**
  * @param {View} view
@@ -65,8 +68,8 @@ function actions(namespace) {
 async function remove({ name, generation }) {
   const deleted = await ask({
     title: `Delete namespace ${name}?`,
-    text: `Applications can no longer get IDs from it. Its documents and gaps disappear from the register and from the search, so
-      download them first. They are not erased: they return if you create ${name} again, which is possible only with the same permanent settings.`,
+    text: `Applications can no longer get IDs from it. Its documents and gaps disappear from the register and from the search.
+      Nothing is erased: you can undelete it under Namespaces, Deleted.`,
     fields: [{ name: 'typed', label: 'Type its name to confirm', required: true }],
     confirm: 'Delete namespace',
     destructive: true,
@@ -175,9 +178,13 @@ function unusedPeriods(namespace) {
  * @param {Preview} preview
  * @param {Namespace} [stored] omitted for a new namespace, whose form asks about another system itself
  */
-export function previewedIds({ examples, warnings }, stored) {
+export function previewedIds({ name, examples, warnings }, stored) {
   /** @param {string} warning */
   function shown(warning) {
+    if (DELETED_NAME.test(warning)) {
+      const text = html`A new rule takes over its counters and documents. To get its former rule back too, <a href=${deletedUrl(name)}>undelete it</a>.`;
+      return notice('warning', 'A namespace of this name was deleted', text);
+    }
     if (!UNUSED_PERIODS.test(warning)) return notice('warning', 'Warning', warning);
     return stored ? unusedPeriods(stored) : nothing;
   }

@@ -5,10 +5,11 @@
 /** @import { Column } from '../ui/table.js' */
 import { html, nothing } from 'lit-html';
 import { path } from '../core/api.js';
-import { href } from '../core/router.js';
+import { href, navigate } from '../core/router.js';
 import { can } from '../core/session.js';
+import { ask, toast } from '../ui/dialog.js';
 import { filters } from '../ui/form.js';
-import { code, compact, NONE, relativeTime } from '../ui/format.js';
+import { code, compact, NONE, relativeTime, time } from '../ui/format.js';
 import { badge, empty, loaded } from '../ui/parts.js';
 import { pagedTable } from '../ui/table.js';
 
@@ -21,10 +22,12 @@ const NEVER_MILLIS = 1000 * 365 * 86_400_000;
  * @returns {Page}
  */
 export function namespacesPage(view) {
+  if (view.query.deleted) return deletedPage(view);
   return {
     title: 'Namespaces',
-    actions: () =>
-      can('manage') ? html`<a class="button primary" href=${href('/new-namespace')}>New namespace</a>` : nothing,
+    actions: () => html`
+      <a class="button" href=${deletedUrl()}>Deleted</a>
+      ${can('manage') ? html`<a class="button primary" href=${href('/new-namespace')}>New namespace</a>` : nothing}`,
     content: namespaceList(view, [
       ['Name', (namespace) => nameCell(namespace, path`/namespaces/${namespace.name}`), 'text'],
       ['Kind', kindOf],
@@ -35,21 +38,60 @@ export function namespacesPage(view) {
   };
 }
 
+/** @param {string} [search] */
+export const deletedUrl = (search) => href('/namespaces', { deleted: 'true', search });
+
+/**
+ * @param {View} view
+ * @returns {Page}
+ */
+function deletedPage(view) {
+  return {
+    title: 'Deleted namespaces',
+    actions: () => html`<a class="button" href=${href('/namespaces')}>Back</a>`,
+    content: namespaceList(view, [
+      ['Name', ({ name, description }) => html`<strong>${name}</strong><small>${description}</small>`, 'text'],
+      ['Kind', kindOf],
+      ['Template', (namespace) => code(namespace.template)],
+      ['Deleted', (namespace) => time(namespace.changed_at)],
+      ['Actions', undeleteButton, 'buttons'],
+    ]),
+  };
+}
+
+/** @param {Namespace} namespace */
+function undeleteButton({ name }) {
+  async function undelete() {
+    const undeleted = await ask({
+      title: `Undelete namespace ${name}?`,
+      text: 'It returns with its rule, counters and documents, and applications can get IDs from it again.',
+      confirm: 'Undelete namespace',
+      request: () => ({ method: 'POST', path: path`/v1/namespaces/${name}/undelete` }),
+    });
+    if (!undeleted) return;
+    navigate(href(path`/namespaces/${name}`));
+    toast(`Undeleted namespace ${name}.`);
+  }
+  if (!can('manage', name)) return nothing;
+  return html`<button type="button" aria-label="Undelete ${name}" @click=${undelete}>Undelete</button>`;
+}
+
 /**
  * @param {View} view
  * @param {Column<Namespace>[]} columns
  * @param {(a: Namespace, b: Namespace) => number} [order] within a page
  */
 export function namespaceList(view, columns, order = () => 0) {
-  const { search, page } = view.query;
+  const { search, deleted, page } = view.query;
   /** @type {Resource<NamespacePage>} */
   const list = view.load(
-    { path: '/v1/namespaces', query: { search, page_token: page, limit: 50 } },
+    { path: '/v1/namespaces', query: { search, deleted, page_token: page, limit: 50 } },
     { every: REFRESH_MILLIS },
   );
-  const whenEmpty = search
-    ? empty('No match', html`No namespace has ${code(search)} in its name.`)
+  const none = deleted
+    ? empty('No deleted namespaces', 'A namespace that you delete waits here until you undelete it.')
     : empty('No namespaces yet', 'A namespace is a named rule for IDs, such as the format of your invoice numbers.');
+  const whenEmpty = search ? empty('No match', html`No namespace has ${code(search)} in its name.`) : none;
   return () => html`
     <section class="card">
       ${filters(view, [{ name: 'search', label: 'Name contains', type: 'search' }])}

@@ -145,34 +145,27 @@ async function undelete({ name }) {
   });
   if (!tenant) return;
   toast(`Undeleted tenant ${name}.`);
-  await offerNamespaces(name, tenant.deleted_namespaces ?? {});
+  await offerNamespaces(name, Object.keys(tenant.deleted_namespaces ?? {}));
 }
 
 /**
- * Offers to put the rules of deleted namespaces again, until none is left or the user declines.
+ * Offers to undelete namespaces, until none is left or the user declines.
  * @param {string} tenant
- * @param {Record<string, unknown>} rules by name
+ * @param {string[]} names
  */
-async function offerNamespaces(tenant, rules) {
-  const names = Object.keys(rules);
+async function offerNamespaces(tenant, names) {
   if (names.length === 0) return;
-  const command = code(`tidemark tenant undelete ${tenant}`);
   /** @type {Namespace | undefined} */
   const restored = await ask({
     title: 'Bring back a namespace?',
-    text: html`It returns with its rule, documents and counters. To do this later, or for many, run ${command}.`,
+    text: 'It returns with its rule, documents and counters. You can also do this later, under Namespaces, Deleted.',
     fields: [{ name: 'name', label: 'Deleted namespace', options: names }],
     confirm: 'Bring it back',
-    request: ({ name = '' }) => ({
-      method: 'PUT',
-      path: path`/v1/namespaces/${name}`,
-      query: { tenant },
-      body: rules[name],
-    }),
+    request: ({ name = '' }) => ({ method: 'POST', path: path`/v1/namespaces/${name}/undelete`, query: { tenant } }),
   });
   if (!restored) return;
   toast(`Brought back namespace ${restored.name}.`);
-  const { [restored.name]: _, ...others } = rules;
+  const others = names.filter((name) => name !== restored.name);
   await offerNamespaces(tenant, others);
 }
 

@@ -292,6 +292,19 @@ final class AdviceWorksTest {
   }
 
   @Test
+  void aDeletedNamespaceComesBack() {
+    sequence("previewed", "template=P{seq}");
+    node.ok("namespace delete previewed --yes" + SHOP);
+    node.follow(node.ok("namespace preview previewed kind=sequence" + SHOP).err());
+    assertEquals("P1", generate("previewed", ""));
+
+    sequence("requested", "template=Q{seq}");
+    node.ok("namespace delete requested --yes" + SHOP);
+    node.follow(node.error("generate --namespace requested" + SHOP));
+    assertEquals("Q1", generate("requested", ""));
+  }
+
+  @Test
   void anAdministratorDoesWhatARedisClientMayNot() throws IOException {
     node.ok("tenant put cache");
     String key = AdvisedNode.keyFrom(node.ok("key create --role issuer --tenant cache"));

@@ -56,6 +56,7 @@ final class RequestContextTest extends SharedServer {
         "POST   | /v1/namespaces/a/resume            | {}",
         "POST   | /v1/cluster/resume                 | {\"pattern\":\"*/*\"}",
         "DELETE | /v1/namespaces/a                   | -",
+        "POST   | /v1/namespaces/a/undelete          | -",
         "POST   | /v1/namespaces/a/refs/a/cancel     | {}",
         "DELETE | /v1/namespaces/a/refs/a            | -",
         "POST   | /v1/namespaces/a/documents/import  |"

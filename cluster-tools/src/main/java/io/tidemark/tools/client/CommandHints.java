@@ -55,6 +55,7 @@ public final class CommandHints {
     commands.put("POST " + NAMESPACE + "/continue", "namespace continue $1 --after ID");
     commands.put("POST /v1/namespaces/\\{name}/continue", "namespace continue NAME --after ID");
     commands.put("POST " + NAMESPACE + "/resume", "namespace resume $1");
+    commands.put("POST " + NAMESPACE + "/undelete", "namespace undelete $1");
     commands.put("POST " + NAMESPACE + "/preview", "namespace preview $1");
     commands.put("GET " + NAMESPACE + "/gaps", "gaps $1");
 

@@ -14,6 +14,7 @@ import picocli.CommandLine.Command;
       NamespacePutCommand.class,
       NamespaceSetCommand.class,
       NamespaceDeleteCommand.class,
+      NamespaceUndeleteCommand.class,
       NamespaceRaiseCommand.class,
       NamespaceContinueCommand.class,
       NamespaceCloseCommand.class,

@@ -18,8 +18,8 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "delete",
     description =
-        "Delete a namespace. Its high-water marks are kept, so a recreated namespace"
-            + " continues above them.",
+        "Delete a namespace. Its rule, counters and documents are kept for 'tidemark namespace"
+            + " undelete'.",
     footer = {"", "Example:", "  tidemark namespace delete orders --yes"})
 final class NamespaceDeleteCommand implements Callable<Integer> {
   @Spec private CommandSpec spec;

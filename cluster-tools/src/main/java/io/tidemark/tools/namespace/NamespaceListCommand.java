@@ -28,6 +28,9 @@ final class NamespaceListCommand implements Callable<Integer> {
   private static final List<String> HEADER =
       List.of("NAME", "KIND", "MODE", "GENERATION", "HIGH-WATER MARK", "FROZEN", "DESCRIPTION");
 
+  private static final List<String> DELETED_HEADER =
+      List.of("NAME", "KIND", "TEMPLATE", "HIGH-WATER MARK", "DELETED", "DESCRIPTION");
+
   @Spec private CommandSpec spec;
   @Mixin private ClientOptions client;
 
@@ -38,15 +41,34 @@ final class NamespaceListCommand implements Callable<Integer> {
       description = "Print only the namespaces whose name contains this text, ignoring case.")
   private @Nullable String search;
 
+  @Option(names = "--deleted", description = "Print the deleted namespaces instead.")
+  private boolean deleted;
+
   @Override
   public Integer call() {
-    return Pages.print(
-        spec,
-        client,
-        Pages.withParameter(NamespacePath.ALL, "search", search),
-        NamespacePage.class,
-        HEADER,
-        NamespaceListCommand::row);
+    String path = Pages.withParameter(NamespacePath.ALL, "search", search);
+    if (deleted) {
+      return Pages.print(
+          spec,
+          client,
+          Pages.withParameter(path, "deleted", "true"),
+          NamespacePage.class,
+          DELETED_HEADER,
+          NamespaceListCommand::deletedRow);
+    }
+    return Pages.print(spec, client, path, NamespacePage.class, HEADER, NamespaceListCommand::row);
+  }
+
+  private static List<String> deletedRow(Namespace namespace) {
+    Namespace.SequenceSettings sequence = namespace.sequence();
+    Namespace.CurrentMark mark = namespace.mark();
+    return Pages.cells(
+        namespace.name(),
+        namespace.kind(),
+        sequence == null ? null : sequence.template(),
+        mark == null ? null : mark.highWaterMark(),
+        namespace.changedAt(),
+        namespace.description());
   }
 
   private static List<String> row(Namespace namespace) {

@@ -6,10 +6,7 @@ import io.tidemark.tools.client.ApiCall;
 import io.tidemark.tools.client.ApiResult;
 import io.tidemark.tools.client.ClientOptions;
 import io.tidemark.tools.output.CommandOutput;
-import io.tidemark.tools.output.ShellWords;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -47,7 +44,10 @@ final class TenantUndeleteCommand implements Callable<Integer> {
     }
     JsonNode tenant = ApiJson.MAPPER.readTree(response.text());
     List<String> commands =
-        tenant.path("deleted_namespaces").propertyStream().map(this::putCommand).toList();
+        tenant.path("deleted_namespaces").propertyNames().stream()
+            .map(namespace ->
+                "tidemark namespace undelete %s --tenant %s".formatted(namespace, name))
+            .toList();
     CommandOutput.print(
         spec,
         switch (client.output()) {
@@ -59,7 +59,7 @@ final class TenantUndeleteCommand implements Callable<Integer> {
       spec.commandLine()
           .getErr()
           .println(
-              "there may be more deleted namespaces; put these back, then run this command again");
+              "there may be more deleted namespaces; undelete these, then run this command again");
     }
     return ExitCode.OK.code();
   }
@@ -72,29 +72,7 @@ final class TenantUndeleteCommand implements Callable<Integer> {
     return commands.isEmpty()
         ? text
         : text
-            + "To get a deleted namespace back with its documents and counters, put its rule"
-            + " again:\n"
+            + "To get a deleted namespace back with its documents and counters, run:\n"
             + String.join("\n", commands).indent(2);
-  }
-
-  private String putCommand(Map.Entry<String, JsonNode> namespace) {
-    List<String> words = new ArrayList<>(List.of("tidemark", "namespace", "put"));
-    words.addAll(List.of(namespace.getKey(), "--tenant", name));
-    for (Map.Entry<String, JsonNode> field : namespace.getValue().properties()) {
-      JsonNode value = field.getValue();
-      if (!isDefault(field.getKey(), value) && !field.getKey().equals("name")) {
-        boolean printable =
-            value.isString() && value.asString().chars().noneMatch(Character::isISOControl);
-        words.add(field.getKey() + (printable ? "=" + value.asString() : ":=" + value));
-      }
-    }
-    return ShellWords.joined(words);
-  }
-
-  /** Another empty text, such as a TypeID's prefix, is a value that the rule needs. */
-  private static boolean isDefault(String field, JsonNode value) {
-    return value.isNull()
-        || (value.isContainer() && value.isEmpty())
-        || (field.equals("description") && value.asString().isEmpty());
   }
 }

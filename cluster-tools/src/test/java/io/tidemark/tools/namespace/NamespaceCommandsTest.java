@@ -47,6 +47,29 @@ final class NamespaceCommandsTest {
   }
 
   @Test
+  void deletedNamespacesAreListedAndUndeleted() {
+    String page =
+        """
+        {"namespaces":[{"name":"orders","kind":"sequence","template":"O-{seq}",
+         "high_water_mark":"501","changed_at":"2026-01-05T10:00:00Z"}]}
+        """;
+    try (FakeNode node = FakeNode.answering(200, ORDERS).first(page)) {
+      assertEquals(
+          """
+          NAME    KIND      TEMPLATE  HIGH-WATER MARK  DELETED               DESCRIPTION
+          orders  sequence  O-{seq}   501              2026-01-05T10:00:00Z  -
+          """,
+          run("namespace", "list", "--deleted", "--endpoints", node.url()).out());
+      assertEquals(0, run("namespace", "undelete", "orders", "--endpoints", node.url()).exit());
+      assertEquals(
+          List.of(
+              "GET /v1/namespaces?deleted=true&limit=1000 application/json",
+              "POST /v1/namespaces/orders/undelete application/json"),
+          node.calls());
+    }
+  }
+
+  @Test
   void putAndSetSendTheirOptionsInTheQuery() {
     try (FakeNode node = FakeNode.answering(200, ORDERS)) {
       run("namespace", "put", "orders", "--dry-run", "--endpoints", node.url());

@@ -95,33 +95,12 @@ final class TenantCommandsTest {
   }
 
   @Test
-  void undeletePrintsQuotedCommandsThatPutTheRulesBack() {
-    String body =
-        """
-        {"state":"active","deleted_namespaces":{"a":{"name":"a","kind":"sequence",
-         "max":null,"template":"$A's {seq}","description":"x\\ny","labels":{},"max_length":9}}}
-        """;
-    String command =
-        """
-        tidemark namespace put a --tenant acme kind=sequence 'template=$A'\\''s {seq}' \
-        'description:="x\\ny"' max_length:=9
-        """;
+  void undeletePrintsTheCommandsThatBringTheNamespacesBack() {
+    String body = "{\"state\":\"active\",\"deleted_namespaces\":{\"a\":{\"kind\":\"uuid7\"}}}";
+    String command = "tidemark namespace undelete a --tenant acme\n";
     try (FakeNode node = FakeNode.answering(200, body)) {
       assertEquals(command, run(node, "undelete acme -o plain").out());
-      assertTrue(run(node, "undelete acme").out().endsWith("again:\n  " + command));
-    }
-  }
-
-  @Test
-  void undeleteKeepsAnEmptyPrefix() {
-    String body =
-        """
-        {"deleted_namespaces":{"a":{"kind":"typeid","prefix":"","description":""}}}
-        """;
-    try (FakeNode node = FakeNode.answering(200, body)) {
-      assertEquals(
-          "tidemark namespace put a --tenant acme kind=typeid prefix=\n",
-          run(node, "undelete acme -o plain").out());
+      assertTrue(run(node, "undelete acme").out().endsWith("run:\n  " + command));
     }
   }
 

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * @param deleted true
  * @param inForceOn members and issuers that have applied the change
  * @param stillHolding members and issuers that may still use the previous state
- * @param previous the rule of a namespace. Send it as a PUT to bring the namespace back
+ * @param previous the rule of a namespace, which an undelete brings back
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record Deleted(

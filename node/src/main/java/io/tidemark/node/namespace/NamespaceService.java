@@ -21,6 +21,7 @@ import io.tidemark.core.value.TenantId;
 import io.tidemark.node.cluster.peer.Peers;
 import io.tidemark.node.config.Limit;
 import io.tidemark.node.config.NodeLimits;
+import io.tidemark.node.issue.IssuingService;
 import io.tidemark.node.issue.StoredNamespaces;
 import io.tidemark.node.issue.support.SequencePrinting;
 import io.tidemark.node.log.ClientCommands;
@@ -28,6 +29,7 @@ import io.tidemark.node.log.ClusterState;
 import io.tidemark.node.service.DocumentDate;
 import io.tidemark.node.service.IssueRequest;
 import io.tidemark.node.service.request.Caller;
+import io.tidemark.node.service.request.CommandTarget;
 import io.tidemark.node.service.request.JobThread;
 import io.tidemark.node.service.request.Problem;
 import io.tidemark.node.service.request.ProblemException;
@@ -251,15 +253,25 @@ public final class NamespaceService {
         List.of(new FieldFault("never_issued", detail)));
   }
 
-  /** If a sequence ran out early, adds the reason and a remedy to the problem. */
+  /** If a sequence ran out early, or a namespace was deleted, adds the reason and a remedy. */
   public Problem explained(IssueRequest request, Problem problem) {
-    return problem.code() == Problem.Code.SEQUENCE_EXHAUSTED
-            && request.source() instanceof IssueRequest.Source.OfNamespace(NamespaceName name)
+    if (!(request.source() instanceof IssueRequest.Source.OfNamespace(NamespaceName name))) {
+      return problem;
+    }
+    TenantId tenant = request.tenant();
+    if (problem.code() == Problem.Code.SEQUENCE_EXHAUSTED) {
+      return state
+          .ungated()
+          .readLocal(
+              view -> outlook.explained(view, StoredNamespaces.find(view, tenant, name), problem));
+    }
+    return problem.code() == Problem.Code.NAMESPACE_NOT_FOUND
         ? state
             .ungated()
             .readLocal(view ->
-                outlook.explained(
-                    view, StoredNamespaces.find(view, request.tenant(), name), problem))
+                tombstone(view, tenant, name) == null
+                    ? problem
+                    : StoredNamespaces.missing(view, tenant, name))
         : problem;
   }
 
@@ -275,6 +287,22 @@ public final class NamespaceService {
           var deleted =
               commands.untilDecided(context, command, NamespaceOutcome.NamespaceDeleted.class);
           return inForce(deleted.outcome().tombstone(), false, deleted.position(), Effects.NONE);
+        });
+  }
+
+  /** Brings a deleted namespace back as it was. Changes nothing if it isn't deleted. */
+  public Change undelete(RequestContext context, NamespaceName name) {
+    commands.requireReady();
+    return changes.apply(
+        context,
+        name,
+        new Precondition.None(),
+        (stored, guard) -> {
+          if (stored == null) {
+            throw new ProblemException(IssuingService.unknown(context.tenant(), name));
+          }
+          var command = new NamespaceCommand.PutNamespace(name, stored.rule(), guard, false, false);
+          return execute(context, command, stored, List.of(), false);
         });
   }
 
@@ -300,14 +328,16 @@ public final class NamespaceService {
     }
     TenantId tenant = context.tenant();
     return state.read(view -> {
-      NamespaceRecord stored = StoredNamespaces.find(view, tenant, name);
+      NamespaceKey key = new NamespaceKey(tenant, name);
+      NamespaceRecord stored = view.table(NamespaceRecord.TABLE).get(key);
       NamespaceRule by = rule.orElseGet(() -> StoredNamespaces.require(view, tenant, name).rule());
-      return outlook.preview(
-          view,
-          new SequenceForecast.PreviewRequest(
-              new NamespaceKey(tenant, name), by, neverIssued, series, date),
-          stored,
-          warnings(view, context, name, by));
+      Preview preview =
+          outlook.preview(
+              view,
+              new SequenceForecast.PreviewRequest(key, by, neverIssued, series, date),
+              stored,
+              warnings(view, context, name, by));
+      return stored != null && stored.deleted() ? preview.ofDeleted(key) : preview;
     });
   }
 
@@ -320,11 +350,15 @@ public final class NamespaceService {
 
   /** Returns the tombstone of a deleted namespace. The read is linearizable. */
   public Optional<Listed> findDeleted(RequestContext context, NamespaceName name) {
-    NamespaceKey key = new NamespaceKey(context.tenant(), name);
     return state.read(view ->
-        Optional.ofNullable(view.table(NamespaceRecord.TABLE).get(key))
-            .filter(NamespaceRecord::deleted)
+        Optional.ofNullable(tombstone(view, context.tenant(), name))
             .map(tombstone -> outlook.listed(view, tombstone)));
+  }
+
+  private static @Nullable NamespaceRecord tombstone(
+      View view, TenantId tenant, NamespaceName name) {
+    NamespaceRecord stored = view.table(NamespaceRecord.TABLE).get(new NamespaceKey(tenant, name));
+    return stored != null && stored.deleted() ? stored : null;
   }
 
   /**
@@ -340,6 +374,17 @@ public final class NamespaceService {
       Optional<String> pageToken,
       Consistency consistency,
       String search) {
+    return list(context, limit, pageToken, consistency, search, false);
+  }
+
+  /** Lists either the deleted namespaces or the others. */
+  public Page list(
+      RequestContext context,
+      int limit,
+      Optional<String> pageToken,
+      Consistency consistency,
+      String search,
+      boolean deleted) {
     if (pageToken.isPresent() && !NamespaceName.isValid(pageToken.get())) {
       throw ProblemException.invalidPageToken(pageToken.get());
     }
@@ -351,11 +396,12 @@ public final class NamespaceService {
         namesMax ->
             state
                 .ungated()
-                .readLocal(view -> page(view, context.caller(), size, last, part, namesMax));
+                .readLocal(
+                    view -> page(view, context.caller(), size, last, part, deleted, namesMax));
     return state
         .during(context)
         .gated(() ->
-            read.apply(part.isEmpty() ? Long.MAX_VALUE : QUICK_SEARCH_NAMES_MAX)
+            read.apply(part.isEmpty() && !deleted ? Long.MAX_VALUE : QUICK_SEARCH_NAMES_MAX)
                 .orElseGet(
                     () -> scans.run(context, () -> read.apply(Long.MAX_VALUE).orElseThrow())));
   }
@@ -367,6 +413,7 @@ public final class NamespaceService {
       int limit,
       @Nullable NamespaceName after,
       String part,
+      boolean deleted,
       long namesMax) {
     AtomicLong namesLeft = new AtomicLong(namesMax);
     TenantId tenant = caller.tenant();
@@ -383,7 +430,8 @@ public final class NamespaceService {
               if (name.value().contains(part)
                   && !name.equals(after)
                   && caller.may(Permission.READ, name)) {
-                Optional.ofNullable(StoredNamespaces.find(view, tenant, name))
+                Optional.ofNullable(view.table(NamespaceRecord.TABLE).get(key))
+                    .filter(stored -> stored.deleted() == deleted)
                     .ifPresent(found::add);
               }
               return found.size() <= limit;
@@ -488,7 +536,16 @@ public final class NamespaceService {
    * @param examples up to {@link #PREVIEW_IDS}, fewer if the line runs out
    * @param warnings pitfalls in using or storing these IDs, each with a remedy
    */
-  public record Preview(Optional<String> period, List<String> examples, List<String> warnings) {}
+  public record Preview(Optional<String> period, List<String> examples, List<String> warnings) {
+
+    private Preview ofDeleted(NamespaceKey key) {
+      List<String> all = new ArrayList<>(warnings);
+      all.addFirst(
+          "this name was deleted, and a new rule takes over its counters and documents; to get its former rule back too, run: tidemark namespace undelete %s"
+              .formatted(CommandTarget.of(key)));
+      return new Preview(period, examples, all);
+    }
+  }
 
   /**
    * A page of namespaces, ordered by name.

@@ -187,7 +187,7 @@ public final class SequenceForecast {
   /**
    * Returns example IDs.
    *
-   * @param stored the namespace, if it exists
+   * @param stored the namespace or its tombstone, if there is one
    * @param ruleWarnings appended to the warnings about the IDs
    */
   Preview preview(

@@ -55,7 +55,7 @@ import tools.jackson.databind.node.ObjectNode;
  * @param description free-form text
  * @param labels free-form key-value labels
  * @param frozen whether the settings that could cause duplicates have become immutable
- * @param changedAt when the rule last changed
+ * @param changedAt when the rule last changed, or when the namespace was deleted
  * @param mark present in the response to a read
  * @param usage present in the response to a read of a sequence
  * @param inForceOn members and issuers that have applied the change

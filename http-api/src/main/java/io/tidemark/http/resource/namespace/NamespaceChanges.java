@@ -4,15 +4,21 @@ import io.micronaut.http.HttpHeaders;
 import io.tidemark.core.namespace.NamespaceRecord;
 import io.tidemark.core.namespace.NamespaceRules;
 import io.tidemark.core.namespace.Precondition;
+import io.tidemark.core.value.FieldFault;
 import io.tidemark.core.value.NamespaceName;
+import io.tidemark.http.api.namespace.Namespace;
 import io.tidemark.http.edge.Exchange;
 import io.tidemark.http.edge.Preconditions;
+import io.tidemark.http.json.ApiJson;
 import io.tidemark.node.namespace.NamespaceService;
 import io.tidemark.node.namespace.NamespaceService.Change;
 import io.tidemark.node.namespace.NamespaceService.Consistency;
 import io.tidemark.node.service.request.Problem;
 import io.tidemark.node.service.request.ProblemException;
 import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
 
 /** Applies conditional and read-modify-write changes to namespaces. */
 final class NamespaceChanges {
@@ -37,6 +43,42 @@ final class NamespaceChanges {
     NamespaceBody of(Optional<NamespaceRecord> stored);
   }
 
+  /** Stores a rule. If a deleted namespace forbids it, the error names what that had. */
+  Change put(
+      Exchange exchange,
+      NamespaceName name,
+      NamespaceBody body,
+      Precondition precondition,
+      NamespaceService.Options options) {
+    try {
+      return node.put(
+          exchange.context(), name, body.rule(), precondition, body.neverIssued(), options);
+    } catch (ProblemException e) {
+      if (!e.isRefusal(Problem.Code.RULE_FROZEN)) {
+        throw e;
+      }
+      throw node.findDeleted(exchange.context(), name)
+          .map(deleted -> withFormerValues(e.problem(), deleted.namespace()))
+          .orElse(e);
+    }
+  }
+
+  private static ProblemException withFormerValues(Problem frozen, NamespaceRecord tombstone) {
+    JsonNode rule = ApiJson.MAPPER.valueToTree(Namespace.of(tombstone));
+    String values =
+        Stream.concat(Stream.of("kind"), frozen.faults().stream().map(FieldFault::field))
+            .map(field -> field.split("\\.", -1)[0])
+            .distinct()
+            .filter(rule::has)
+            .map(field -> field + " " + rule.get(field))
+            .collect(Collectors.joining(", "));
+    return ProblemException.refused(
+        frozen.code(),
+        "namespace %1$s was deleted, and had %2$s; bring it back with POST /v1/namespaces/%1$s/undelete; %3$s"
+            .formatted(tombstone.name(), values, frozen.detail()),
+        frozen.faults());
+  }
+
   /** Updates a namespace with compare-and-set, so that no concurrent change is lost. */
   Change revise(
       Exchange exchange, NamespaceName name, NamespaceService.Options options, Revision revision) {
@@ -50,8 +92,7 @@ final class NamespaceChanges {
               ? new Precondition.AtGeneration(stored.get().generation())
               : new Precondition.Absent();
       try {
-        return node.put(
-            exchange.context(), name, body.rule(), unchanged, body.neverIssued(), options);
+        return put(exchange, name, body, unchanged, options);
       } catch (ProblemException e) {
         if (!e.isRefusal(Problem.Code.PRECONDITION_FAILED) || attempt == ATTEMPTS_MAX) {
           throw e;

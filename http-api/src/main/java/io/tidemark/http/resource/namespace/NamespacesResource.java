@@ -33,6 +33,7 @@ import io.tidemark.http.api.namespace.Namespace;
 import io.tidemark.http.api.namespace.NamespacePage;
 import io.tidemark.http.api.namespace.Preview;
 import io.tidemark.http.api.namespace.RuleRequest;
+import io.tidemark.http.edge.EmptyBody;
 import io.tidemark.http.edge.Exchange;
 import io.tidemark.http.edge.Requests;
 import io.tidemark.http.json.JsonFields;
@@ -78,6 +79,7 @@ final class NamespacesResource {
    * @param pageToken {@code next_page_token} of the previous page; omit for the first page
    * @param consistency the read consistency; {@code local} reads this node's applied state
    * @param search list only the namespaces whose name contains this text, ignoring case
+   * @param deleted whether to list the deleted namespaces instead, with their last rules
    */
   @Get
   @Cost(Cost.Size.LARGE)
@@ -88,7 +90,8 @@ final class NamespacesResource {
       @QueryValue(defaultValue = "100") @Min(1) @Max(NamespaceService.PAGE_MAX) int limit,
       @QueryValue("page_token") @Nullable String pageToken,
       @QueryValue(defaultValue = "linearizable") Consistency consistency,
-      @QueryValue @Nullable String search) {
+      @QueryValue @Nullable String search,
+      @QueryValue(defaultValue = "false") boolean deleted) {
     NamespaceService.Page page =
         namespaces()
             .list(
@@ -96,7 +99,8 @@ final class NamespacesResource {
                 limit,
                 Optional.ofNullable(pageToken),
                 consistency,
-                Objects.requireNonNullElse(search, ""));
+                Objects.requireNonNullElse(search, ""),
+                deleted);
     return new NamespacePage(
         page.namespaces().stream().map(Namespace::of).toList(), page.nextPageToken().orElse(null));
   }
@@ -180,16 +184,7 @@ final class NamespacesResource {
     }
     NamespaceBody parsed = RuleParser.parse(namespace, fields);
     Precondition precondition = changes().precondition(exchange, namespace);
-    return changed(
-        options,
-        namespaces()
-            .put(
-                exchange.context(),
-                namespace,
-                parsed.rule(),
-                precondition,
-                parsed.neverIssued(),
-                options));
+    return changed(options, changes().put(exchange, namespace, parsed, precondition, options));
   }
 
   /**
@@ -258,6 +253,23 @@ final class NamespacesResource {
         deleted.inForceOn(),
         deleted.stillHolding(),
         Namespace.ruleFields(change.namespace()));
+  }
+
+  /**
+   * Undelete a namespace. It returns with its rule, counters and documents. If it isn't deleted,
+   * nothing changes.
+   */
+  @Post("/{name}/undelete")
+  @Cost(Cost.Size.SMALL)
+  @RequiresPermission(Permission.MANAGE)
+  @EmptyBody
+  @ApiResponse(
+      responseCode = "200",
+      headers = @Header(name = "ETag", description = ETAG, schema = @Schema(type = "string")))
+  @Errors(Code.NAMESPACE_NOT_FOUND)
+  HttpResponse<Namespace> undeleteNamespace(Exchange exchange, @PathVariable String name) {
+    Change change = namespaces().undelete(exchange.context(), Requests.namespace(name));
+    return withEtag(HttpStatus.OK, Namespace.of(change, false));
   }
 
   /**
