@@ -154,6 +154,22 @@ test('a credit note and its invoice link to each other', async ({ page }) => {
   await expect(fact(card(page, note), 'Corrects')).toHaveText(invoice);
 });
 
+test('a cancelled credit note is marked at its invoice', async ({ page }) => {
+  const name = await newSequence('uncredited');
+  const invoice = await issue(name, 'sale');
+  await api('POST /generate', { namespace: name, ref: 'refund', corrects: invoice });
+  await api(`POST /v1/namespaces/${name}/refs/refund/cancel`);
+  const marked = `${name}-0002 (cancelled)`;
+  await open(page, `/documents/${name}`);
+  await expect(rows(page, 'Documents', 'Corrected by')).toContainText(marked);
+
+  await link(rows(page, 'Documents', 'Corrected by'), invoice).click();
+  await expect(fact(card(page, invoice), 'Corrected by')).toHaveText(marked);
+  await button(page, `Credit note for ${invoice}`).click();
+  await expect(field(dialog(page), 'Ref')).toHaveValue('');
+  await expect(dialog(page)).not.toContainText('already corrected');
+});
+
 test('a credit note is issued once, even if its response is lost', async ({ page }) => {
   const invoices = await newSequence('credited');
   const notes = await newSequence('notes', { template: `${invoices}/{series}/{seq:2}` });

@@ -7,7 +7,7 @@ import { path } from '../core/api.js';
 import { href } from '../core/router.js';
 import { can } from '../core/session.js';
 import { code, count, counted, millis, prose, time, who } from '../ui/format.js';
-import { namespaceLink, searchLink, transactionLink } from '../ui/links.js';
+import { correctionLink, namespaceLink, searchLink, transactionLink } from '../ui/links.js';
 import { badge, card, empty, facts, loaded, notice } from '../ui/parts.js';
 import { eventsTable } from './audit.js';
 import { cancelButton } from './register/cancel.js';
@@ -126,9 +126,7 @@ function answer({ summary }) {
  */
 function documentCard(found, namespace, document, { reload, closedThrough }) {
   const transaction = found.reading?.transaction?.id;
-  const corrections = document.corrections?.map(
-    (each) => html`<div>${searchLink(each.id, each.namespace ?? namespace)}</div>`,
-  );
+  const corrections = document.corrections?.map((each) => html`<div>${correctionLink(each)}</div>`);
   return card(
     html`Document ${code(document.id)}`,
     html`${answer(found)}${facts({

@@ -1,5 +1,6 @@
 // Links to the pages of objects. Without the permission for a page, they are plain text.
 
+/** @import { CorrectingDocument } from '#api' */
 import { html } from 'lit-html';
 import { path } from '../core/api.js';
 import { href } from '../core/router.js';
@@ -23,4 +24,9 @@ export function transactionLink(id) {
  */
 export function searchLink(text, namespace) {
   return text ? html`<a href=${href('/search', { q: text, namespace })}>${code(text)}</a>` : NONE;
+}
+
+/** @param {CorrectingDocument} correction */
+export function correctionLink({ id, namespace, state }) {
+  return html`${searchLink(id, namespace)}${state === 'cancelled' ? ' (cancelled)' : ''}`;
 }

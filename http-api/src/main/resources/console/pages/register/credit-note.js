@@ -56,15 +56,16 @@ async function registersFor(own) {
  * @returns {Promise<Generated | undefined>}
  */
 function issue(own, invoice, registers) {
-  const earlier = invoice.corrections?.map((each) => each.id).join(', ');
+  const valid = invoice.corrections?.filter((each) => each.state !== 'cancelled');
+  const earlier = valid?.map((each) => each.id).join(', ');
   return ask({
     title: `Issue a credit note for ${invoice.id}?`,
     text: html`
       ${earlier ? html`<strong>It is already corrected by ${earlier}.</strong>` : nothing}
       The invoice stays valid, and the register links the two. This only issues the number: no payment is refunded.
       You can cancel the credit note later, but its number stays used, and the link stays.`,
-    // A second credit note must be intended, so no ref is proposed for it.
-    fields: (values) => fields(registers, earlier ? '' : `credit-${invoice.id}`, values),
+    // A second credit note must be intended, and needs another ref, so none is proposed for it.
+    fields: (values) => fields(registers, invoice.corrections?.length ? '' : `credit-${invoice.id}`, values),
     confirm: 'Issue credit note',
     request: ({ namespace, ref, series, date }) => ({
       method: 'POST',

@@ -13,7 +13,7 @@ import { inform, toast } from '../../ui/dialog.js';
 import { foldedFilters } from '../../ui/form.js';
 import { code, NONE, prose, who } from '../../ui/format.js';
 import { icon } from '../../ui/icons.js';
-import { searchLink, transactionLink } from '../../ui/links.js';
+import { correctionLink, searchLink, transactionLink } from '../../ui/links.js';
 import { rowMenu } from '../../ui/menu.js';
 import { badge, card, empty, loaded } from '../../ui/parts.js';
 import { pagedTable, pager } from '../../ui/table.js';
@@ -158,7 +158,7 @@ function notes(namespace, { reason, corrects, corrects_namespace: target, correc
   return html`
     ${reason ? prose(reason) : nothing}
     ${corrects ? html`<p>Corrects ${searchLink(corrects, target ?? namespace)}</p>` : nothing}
-    ${corrections?.map((each) => html`<p>Corrected by ${searchLink(each.id, each.namespace ?? namespace)}</p>`)}`;
+    ${corrections?.map((each) => html`<p>Corrected by ${correctionLink(each)}</p>`)}`;
 }
 
 /**

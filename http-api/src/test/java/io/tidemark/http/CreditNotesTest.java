@@ -40,10 +40,30 @@ final class CreditNotesTest extends RegisterServer {
         listed("invoices", LINKS));
     assertEquals(List.of("CN-001 INV-002 invoices []"), listed("credits", LINKS));
     assertEquals(
-        "[{id:CN-001,namespace:credits}]",
+        "[{id:CN-001,namespace:credits,state:issued}]",
         fields(ok(server.get("/v1/namespaces/invoices/refs/b")), "corrections"));
     String export = server.get("/v1/namespaces/invoices/documents", "Accept", "text/csv").body();
     assertTrue(export.endsWith(",INV-001,,CN-001\r\n"), export);
+  }
+
+  @Test
+  void aCancelledCreditNoteIsMarkedWhereverItCorrects() throws Exception {
+    ok(generate("credits", "ref=c&" + OF_FIRST));
+    ok(open("t", ITEM));
+    ok(commit("t"));
+    ok(generate("credits", "ref=d&" + OF_FIRST));
+    ok(cancel("credits", "CN-001", "wrong amount"));
+    ok(server.post("/v1/transactions/t/cancel", ""));
+    String marked = "CN-001 (cancelled), CN-002 (cancelled), CN-003";
+
+    assertEquals(
+        List.of("CN-001 cancelled", "CN-002 cancelled", "CN-003 issued"),
+        each(ok(server.get("/v1/namespaces/invoices/refs/a")).path("corrections"), "id state"));
+    assertEquals(List.of("[CN-001,CN-002,CN-003]"), listed("invoices", "corrected_by"));
+    String export = server.get("/v1/namespaces/invoices/documents", "Accept", "text/csv").body();
+    assertTrue(export.endsWith(",\"" + marked + "\"\r\n"), export);
+    String found = server.get("/v1/search?q=INV-001").body();
+    assertTrue(found.contains("It is corrected by " + marked), found);
   }
 
   @Test

@@ -1,6 +1,7 @@
 package io.tidemark.client;
 
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -20,6 +21,7 @@ public final class Document {
   private final Optional<String> corrects;
   private final Optional<String> correctsNamespace;
   private final List<String> correctedBy;
+  private final List<String> cancelledCorrections;
 
   /** The state of a document. */
   public enum State {
@@ -58,6 +60,13 @@ public final class Document {
     this.corrects = json.optionalText("corrects");
     this.correctsNamespace = json.optionalText("corrects_namespace");
     this.correctedBy = List.copyOf(json.texts("corrected_by"));
+    List<String> cancelled = new ArrayList<>();
+    for (JsonObject correction : json.objects("corrections")) {
+      if (State.of(correction.text("state")) == State.CANCELLED) {
+        cancelled.add(correction.requiredText("id"));
+      }
+    }
+    this.cancelledCorrections = List.copyOf(cancelled);
   }
 
   static Document read(JsonObject json) throws MalformedResponseException {
@@ -127,6 +136,11 @@ public final class Document {
   /** Returns the IDs of the documents that correct this one, such as its credit notes. */
   public List<String> correctedBy() {
     return correctedBy;
+  }
+
+  /** Returns those of {@link #correctedBy} that were cancelled. */
+  public List<String> cancelledCorrections() {
+    return cancelledCorrections;
   }
 
   @Override

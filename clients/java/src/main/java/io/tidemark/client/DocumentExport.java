@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 
 /**
  * Writes documents as CSV, one page at a time. Each page is a request of its own, so an export of
@@ -97,6 +98,8 @@ final class DocumentExport {
         document.reason().orElse(""),
         document.corrects().orElse(""),
         document.correctsNamespace().orElse(""),
-        String.join(", ", document.correctedBy()));
+        document.correctedBy().stream()
+            .map(id -> document.cancelledCorrections().contains(id) ? id + " (cancelled)" : id)
+            .collect(Collectors.joining(", ")));
   }
 }

@@ -14,6 +14,7 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.nio.charset.StandardCharsets;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
@@ -108,6 +109,18 @@ final class DocumentsTest {
         '=''002''';'=''=1,2''';;;;;cancelled;;;twice;;;\r
         """,
         export(new CsvFormat(';', true)));
+  }
+
+  @Test
+  void anExportMarksACancelledCorrection() throws IOException {
+    scriptOk(
+        "{'documents':[{'id':'1','corrected_by':['2','3'],'corrections':"
+            + "[{'id':'2','state':'cancelled'},{'id':'3','state':'issued'}]}]}");
+    ByteArrayOutputStream out = new ByteArrayOutputStream();
+
+    documents.export(DocumentFilter.all(), CsvFormat.PLAIN, out);
+
+    assertTrue(out.toString(StandardCharsets.UTF_8).endsWith(",\"2 (cancelled), 3\"\r\n"));
   }
 
   @Test

@@ -1,5 +1,6 @@
 package io.tidemark.tools.document;
 
+import io.tidemark.http.api.register.CorrectingDocument;
 import io.tidemark.http.api.register.DocumentPage;
 import io.tidemark.http.api.register.ListedDocument;
 import io.tidemark.tools.client.ClientOptions;
@@ -41,11 +42,15 @@ final class DocumentsListCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    return Pages.print(
-        spec, client, selection.path(), DocumentPage.class, HEADER, DocumentsListCommand::row);
+    return Pages.print(spec, client, selection.path(), DocumentPage.class, HEADER, this::row);
   }
 
-  private static List<String> row(ListedDocument document) {
+  private List<String> row(ListedDocument document) {
+    // Scripts rely on plain IDs.
+    List<String> corrections =
+        client.output() == ClientOptions.Output.PLAIN
+            ? document.correctedBy()
+            : CorrectingDocument.marked(document.corrections());
     return Pages.cells(
         document.id(),
         document.ref(),
@@ -57,7 +62,7 @@ final class DocumentsListCommand implements Callable<Integer> {
         document.issuedAt(),
         document.by(),
         document.corrects(),
-        document.correctedBy().isEmpty() ? null : String.join(",", document.correctedBy()),
+        corrections.isEmpty() ? null : String.join(",", corrections),
         document.reason());
   }
 }

@@ -3,6 +3,7 @@ package io.tidemark.http.csv;
 import de.siegmar.fastcsv.writer.CsvWriter;
 import de.siegmar.fastcsv.writer.LineDelimiter;
 import io.tidemark.http.api.access.TenantUsage;
+import io.tidemark.http.api.register.CorrectingDocument;
 import io.tidemark.http.api.register.Gap;
 import io.tidemark.http.api.register.ListedDocument;
 import java.io.IOException;
@@ -82,7 +83,7 @@ public final class CsvTable<T> {
                     document.reason(),
                     document.corrects(),
                     document.correctsNamespace(),
-                    String.join(", ", document.correctedBy()))
+                    String.join(", ", CorrectingDocument.marked(document.corrections())))
                 .map(value -> format.text(Objects.toString(value, "")))
                 .toList());
   }

@@ -181,7 +181,9 @@ record Reads(Client client) {
       if (target != null && documents.containsKey(idOf(target))) {
         forward.add(List.of(id, idOf(target)));
       }
-      document.correctedBy().forEach(link -> backward.add(List.of(idOf(link), id)));
+      for (DocumentService.Correction note : document.correctedBy()) {
+        backward.add(List.of(new DocumentId(note.namespace(), note.id()), id));
+      }
     });
     if (!forward.equals(backward)) {
       throw new Violation("both documents show a correction", forward + " and " + backward);

@@ -25,8 +25,8 @@ import org.jspecify.annotations.Nullable;
  * @param corrects the ID of the document that this one corrects, as a credit note corrects an
  *     invoice
  * @param correctsNamespace the namespace of that document, if it is another one
- * @param correctedBy the IDs of the documents that correct this one
- * @param corrections the same documents, with their namespaces
+ * @param correctedBy the IDs of the documents that correct this one, even cancelled ones
+ * @param corrections the same documents, with their namespaces and states
  */
 public record Document(
     String ref,

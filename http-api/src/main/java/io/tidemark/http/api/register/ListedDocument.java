@@ -28,8 +28,8 @@ import org.jspecify.annotations.Nullable;
  * @param corrects the ID of the document that this one corrects, as a credit note corrects an
  *     invoice
  * @param correctsNamespace the namespace of that document, if it is another one
- * @param correctedBy the IDs of the documents that correct this one
- * @param corrections the same documents, with their namespaces
+ * @param correctedBy the IDs of the documents that correct this one, even cancelled ones
+ * @param corrections the same documents, with their namespaces and states
  */
 public record ListedDocument(
     String id,
@@ -68,9 +68,7 @@ public record ListedDocument(
         cancellation == null ? null : emptyToNull(cancellation.by()),
         corrects == null ? null : corrects.id(),
         corrects == null || corrects.local() ? null : corrects.namespace().value(),
-        document.correctedBy().stream().map(DocumentService.Link::id).toList(),
-        document.correctedBy().stream()
-            .map(link -> new CorrectingDocument(link.id(), link.namespace().value()))
-            .toList());
+        document.correctedBy().stream().map(DocumentService.Correction::id).toList(),
+        document.correctedBy().stream().map(CorrectingDocument::of).toList());
   }
 }

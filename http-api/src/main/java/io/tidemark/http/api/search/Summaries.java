@@ -2,6 +2,7 @@ package io.tidemark.http.api.search;
 
 import io.tidemark.core.value.NamespaceName;
 import io.tidemark.http.api.id.IdReading;
+import io.tidemark.http.api.register.CorrectingDocument;
 import io.tidemark.http.api.register.Document;
 import io.tidemark.http.json.ApiNames;
 import io.tidemark.layout.CopiedText;
@@ -58,8 +59,9 @@ final class Summaries {
     if (document.corrects() != null) {
       text.append(". It corrects ").append(document.corrects());
     }
-    if (!document.correctedBy().isEmpty()) {
-      text.append(". It is corrected by ").append(list(document.correctedBy()));
+    if (!document.corrections().isEmpty()) {
+      text.append(". It is corrected by ")
+          .append(list(CorrectingDocument.marked(document.corrections())));
     }
     return text.toString();
   }

@@ -11,12 +11,12 @@ import io.tidemark.core.register.Document;
 import io.tidemark.core.register.Register;
 import io.tidemark.core.state.View;
 import io.tidemark.core.value.DocumentId;
-import io.tidemark.core.value.NamespaceName;
 import io.tidemark.core.value.PeriodLabel;
 import io.tidemark.node.issue.period.DocumentDates;
 import io.tidemark.node.issue.support.SequencePrinter;
 import io.tidemark.node.issue.support.SequencePrinting;
 import io.tidemark.node.register.document.DocumentService.Cancellation;
+import io.tidemark.node.register.document.DocumentService.Correction;
 import io.tidemark.node.register.document.DocumentService.Link;
 import io.tidemark.node.register.document.DocumentService.State;
 import io.tidemark.node.service.DocumentDate;
@@ -148,12 +148,12 @@ public final class DocumentPrinting {
   private @Nullable Link corrects(Document entry) {
     DocumentId target = entry.details().corrects();
     return target != null && caller.mayReadOrIssue(target.namespace())
-        ? link(target.namespace(), target.id())
+        ? new Link(target.namespace(), target.id(), target.namespace().equals(namespace.name()))
         : null;
   }
 
-  private List<Link> correctedBy(String id) {
-    List<Link> links = new ArrayList<>();
+  private List<Correction> correctedBy(String id) {
+    List<Correction> links = new ArrayList<>();
     for (Register.Correction correction : Register.correctionsOf(view, namespace, id)) {
       NamespaceRecord other = correction.namespace();
       Document entry = correction.document();
@@ -162,13 +162,9 @@ public final class DocumentPrinting {
             entry.ids().isEmpty()
                 ? printing.ids(other, entry.label(), entry.range(), entry.epoch(), entry.details())
                 : entry.ids();
-        ids.forEach(each -> links.add(link(other.name(), each)));
+        ids.forEach(each -> links.add(new Correction(other.name(), each, state(entry))));
       }
     }
     return links;
-  }
-
-  private Link link(NamespaceName name, String id) {
-    return new Link(name, id, name.equals(namespace.name()));
   }
 }

@@ -312,7 +312,7 @@ public final class DocumentService {
       String by,
       @Nullable Cancellation cancellation,
       @Nullable Link corrects,
-      List<Link> correctedBy) {
+      List<Correction> correctedBy) {
 
     private Document withoutOwner() {
       return new Document(
@@ -340,11 +340,14 @@ public final class DocumentService {
   public record Cancellation(String reason, @Nullable Instant time, String by) {}
 
   /**
-   * A document that corrects another, or that is corrected by it.
+   * The document that another one corrects.
    *
    * @param local whether both are in the same namespace
    */
   public record Link(NamespaceName namespace, String id, boolean local) {}
+
+  /** A document that corrects another, or that did until it was cancelled. */
+  public record Correction(NamespaceName namespace, String id, State state) {}
 
   /**
    * One page of documents.
