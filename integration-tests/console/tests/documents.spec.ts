@@ -203,6 +203,17 @@ test('a credit note is issued once, even if its response is lost', async ({ page
   await expect(dialog(page)).toContainText('No new number was issued');
 });
 
+test('spaces are no reason', async ({ page }) => {
+  const name = await newSequence('blank');
+  const id = await issue(name, 'sale');
+  await open(page, `/documents/${name}`);
+  await choose(page, 'Cancel', id);
+  await answer(page, 'Cancel document', { Reason: '   ' });
+  await expect(dialog(page).locator('input:invalid')).toBeFocused();
+  await answer(page, 'Cancel document', { Reason: ' Wrong address ' });
+  await expect(rows(page, 'Documents', 'Cancelled')).toContainText(['Wrong address']);
+});
+
 test('cancelling asks for a reason, and draws the gap where the number is', async ({ page }) => {
   const name = await newSequence('cancelled');
   for (const ref of ['a', 'b', 'c', 'd']) await issue(name, ref);

@@ -20,6 +20,9 @@ import { here, navigate } from '../core/router.js';
 
 const TYPING_PAUSE_MILLIS = 250;
 
+/** Values are trimmed after the browser has checked them, so spaces must not satisfy a required field. */
+const NOT_BLANK = '.*\\S.*';
+
 /**
  * @param {Field} spec
  * @param {string} [scope] tells apart fields of one name in different forms
@@ -56,7 +59,7 @@ function control(spec, id, noteId) {
   return html`
     <input id=${id} name=${spec.name} type=${spec.type ?? 'text'} .value=${value}
       placeholder=${spec.placeholder ?? nothing} list=${spec.suggestions ? `${id}-list` : nothing}
-      ?required=${spec.required} autocomplete="off" spellcheck="false"
+      ?required=${spec.required} pattern=${spec.required ? NOT_BLANK : nothing} autocomplete="off" spellcheck="false"
       aria-describedby=${noteId} aria-invalid=${spec.error ? 'true' : nothing}>
     ${
       spec.suggestions

@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.function.Function;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -27,11 +28,13 @@ import org.jspecify.annotations.Nullable;
  * {@code Instant}, {@code Object} (any JSON value, bound as its text), records, lists of strings or
  * records, and maps of strings or of {@code Object} (see {@link JsonFields#alternatives}).
  * Supported constraints are {@link Min}, {@link Max}, {@link Size}, {@link LongAsString}, {@link
- * DurationString} and {@link Validated}. A string whose {@link Schema#oneOf} is an enum must name
- * one of its constants; it stays a string so that a client can pass on values that a later release
- * adds.
+ * DurationString}, {@link NotJustSpaces} and {@link Validated}. A string whose {@link Schema#oneOf}
+ * is an enum must name one of its constants; it stays a string so that a client can pass on values
+ * that a later release adds.
  */
 public final class RecordBinder {
+
+  private static final Pattern INVISIBLE = Pattern.compile("[\\p{Z}\\p{Cc}\\p{Cf}]+");
 
   private static final ClassValue<RecordBinder> BINDERS =
       new ClassValue<>() {
@@ -165,6 +168,10 @@ public final class RecordBinder {
           && !List.of(duration.or()).contains(value.toString())
           && DurationText.parse(value.toString()).isEmpty()) {
         return DurationText.FAULT;
+      }
+      if (accessor.isAnnotationPresent(NotJustSpaces.class)
+          && INVISIBLE.matcher(value.toString()).matches()) {
+        return "must not be blank";
       }
       // Only a @LongAsString can be out of range here; other numbers were checked when read.
       Min min = accessor.getAnnotation(Min.class);

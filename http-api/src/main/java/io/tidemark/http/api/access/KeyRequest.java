@@ -4,6 +4,7 @@ import io.tidemark.access.Grants;
 import io.tidemark.core.access.ApiKeyRecord;
 import io.tidemark.http.json.DurationString;
 import io.tidemark.http.json.FieldErrors;
+import io.tidemark.http.json.NotJustSpaces;
 import io.tidemark.node.config.Network;
 import jakarta.validation.constraints.NotNull;
 import jakarta.validation.constraints.Size;
@@ -24,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record KeyRequest(
     @Nullable String tenant,
-    @Size(max = ApiKeyRecord.DESCRIPTION_LENGTH_MAX) @Nullable String description,
+    @Size(max = ApiKeyRecord.DESCRIPTION_LENGTH_MAX) @NotJustSpaces @Nullable String description,
     @NotNull(message = GRANTS_REQUIRED) @Size(max = Grants.COUNT_MAX) List<RoleGrant> grants,
     @Size(max = ApiKeyRecord.NETWORKS_MAX) @Nullable List<String> networks,
     @Nullable KeyLimits limits,

@@ -1,6 +1,7 @@
 package io.tidemark.http.api.namespace;
 
 import io.tidemark.core.line.LineCommand;
+import io.tidemark.http.json.NotJustSpaces;
 import io.tidemark.template.Template;
 import jakarta.validation.constraints.NotNull;
 import jakarta.validation.constraints.Size;
@@ -17,5 +18,5 @@ public record ContinueRequest(
     @NotNull(message = "is required: the last ID of the other system")
         @Size(max = Template.ID_LENGTH_MAX)
         String after,
-    @Size(max = LineCommand.SkipValues.REASON_LENGTH_MAX) @Nullable String reason,
+    @Size(max = LineCommand.SkipValues.REASON_LENGTH_MAX) @NotJustSpaces @Nullable String reason,
     @Nullable Boolean dryRun) {}

@@ -3,6 +3,7 @@ package io.tidemark.http.api.namespace;
 import io.tidemark.core.line.LineCommand;
 import io.tidemark.http.json.FieldErrors;
 import io.tidemark.http.json.LongAsString;
+import io.tidemark.http.json.NotJustSpaces;
 import io.tidemark.http.json.Validated;
 import jakarta.validation.constraints.NotNull;
 import jakarta.validation.constraints.Size;
@@ -21,7 +22,7 @@ public record RaiseRequest(
     @NotNull(message = "is required: the new high-water mark") @LongAsString Long to,
     @Nullable String period,
     @Nullable String series,
-    @Size(max = LineCommand.SkipValues.REASON_LENGTH_MAX) @Nullable String reason,
+    @Size(max = LineCommand.SkipValues.REASON_LENGTH_MAX) @NotJustSpaces @Nullable String reason,
     @Nullable Boolean dryRun)
     implements Validated {
 

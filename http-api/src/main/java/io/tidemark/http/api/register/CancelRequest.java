@@ -1,6 +1,7 @@
 package io.tidemark.http.api.register;
 
 import io.tidemark.core.transaction.TransactionRecord;
+import io.tidemark.http.json.NotJustSpaces;
 import io.tidemark.template.Template;
 import jakarta.validation.constraints.Size;
 import org.jspecify.annotations.Nullable;
@@ -13,4 +14,4 @@ import org.jspecify.annotations.Nullable;
  */
 public record CancelRequest(
     @Size(min = 1, max = Template.ID_LENGTH_MAX) String id,
-    @Size(max = TransactionRecord.REASON_LENGTH_MAX) @Nullable String reason) {}
+    @Size(max = TransactionRecord.REASON_LENGTH_MAX) @NotJustSpaces @Nullable String reason) {}

@@ -1,4 +1,5 @@
 package io.tidemark.http.api.register;
+import io.tidemark.http.json.NotJustSpaces;
 
 import io.tidemark.core.line.LineCommand;
 import io.tidemark.http.json.FieldErrors;
@@ -20,14 +21,6 @@ public record ExplainRequest(
         String first,
     @Size(max = Template.ID_LENGTH_MAX) @Nullable String last,
     @NotNull(message = "is required: why the numbers are missing")
-        @Size(min = 1, max = LineCommand.SkipValues.REASON_LENGTH_MAX)
+        @Size(min = 1, max = LineCommand.SkipValues.REASON_LENGTH_MAX) @NotJustSpaces
         String reason)
-    implements Validated {
-
-  @Override
-  public void validate(FieldErrors errors) {
-    if (!reason.isEmpty() && reason.isBlank()) {
-      errors.addError("reason", "must not be blank");
-    }
-  }
-}
+{}

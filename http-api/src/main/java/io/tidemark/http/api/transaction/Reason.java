@@ -1,6 +1,7 @@
 package io.tidemark.http.api.transaction;
 
 import io.tidemark.core.transaction.TransactionRecord;
+import io.tidemark.http.json.NotJustSpaces;
 import jakarta.validation.constraints.Size;
 import org.jspecify.annotations.Nullable;
 
@@ -9,4 +10,5 @@ import org.jspecify.annotations.Nullable;
  *
  * @param reason free-form text
  */
-public record Reason(@Size(max = TransactionRecord.REASON_LENGTH_MAX) @Nullable String reason) {}
+public record Reason(
+    @Size(max = TransactionRecord.REASON_LENGTH_MAX) @NotJustSpaces @Nullable String reason) {}

@@ -1,6 +1,7 @@
 package io.tidemark.http.api.transaction;
 
 import io.tidemark.core.transaction.TransactionRecord;
+import io.tidemark.http.json.NotJustSpaces;
 import jakarta.validation.constraints.Size;
 import org.jspecify.annotations.Nullable;
 
@@ -12,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  *     A stale value is rejected with 409
  */
 public record VoidRequest(
-    @Size(max = TransactionRecord.REASON_LENGTH_MAX) @Nullable String reason,
+    @Size(max = TransactionRecord.REASON_LENGTH_MAX) @NotJustSpaces @Nullable String reason,
     @Nullable String attempt)
     implements AttemptRequest {
 
