@@ -203,6 +203,25 @@ test('a credit note is issued once, even if its response is lost', async ({ page
   await expect(dialog(page)).toContainText('No new number was issued');
 });
 
+test('the second of two users learns that the first was earlier', async ({ page }) => {
+  const name = await newSequence('raced');
+  const [missing, id] = [`${name}-0002`, `${name}-0003`];
+  await importDocuments(name, [{ id: `${name}-0001` }, { id, ref: 'sale' }]);
+  await open(page, `/documents/${name}`);
+  await choose(page, 'Cancel', id);
+  await api(`POST /v1/namespaces/${name}/refs/sale/cancel`, { reason: 'Sent back' });
+  await answer(page, 'Cancel document', { Reason: 'Wrong address' });
+  await expect(dialog(page)).toContainText("with the reason 'Sent back'; your reason was not recorded");
+  await screenshot(page, 'second-cancellation');
+  await answer(page, 'Close');
+
+  await open(page, `/search?q=${missing}`);
+  await button(page, `Explain ${missing}`).click();
+  await api(`POST /v1/namespaces/${name}/gaps/explain`, { first: missing, reason: 'A draft' });
+  await answer(page, 'Save reason', { Reason: 'A test' });
+  await expect(dialog(page).getByRole('alert')).toContainText("with the reason 'A draft'; your reason was not");
+});
+
 test('spaces are no reason', async ({ page }) => {
   const name = await newSequence('blank');
   const id = await issue(name, 'sale');

@@ -6,7 +6,7 @@ import { html, nothing } from 'lit-html';
 import { path } from '../core/api.js';
 import { here } from '../core/router.js';
 import { can } from '../core/session.js';
-import { ask, toast } from '../ui/dialog.js';
+import { ask, reportEnding, toast } from '../ui/dialog.js';
 import { filters } from '../ui/form.js';
 import { code, counted, label, relativeTime, time, who } from '../ui/format.js';
 import { transactionLink } from '../ui/links.js';
@@ -130,7 +130,7 @@ export function compensationButtons({ id, state, url, next_attempt_at: next }, r
       destructive: true,
       request: ({ reason }) => ({ method: 'POST', path: path`/v1/compensations/${id}/dismiss`, body: { reason } }),
     });
-    if (dismissed) toast('Dismissed the compensation.');
+    if (dismissed) reportEnding(dismissed, 'Dismissed the compensation.');
     reload();
   }
 

@@ -6,7 +6,7 @@ import { html, nothing } from 'lit-html';
 import { path } from '../core/api.js';
 import { href } from '../core/router.js';
 import { can } from '../core/session.js';
-import { ask, toast } from '../ui/dialog.js';
+import { ask, reportEnding } from '../ui/dialog.js';
 import { code, count, NONE, prose, relativeTime, time, who } from '../ui/format.js';
 import { namespaceLink, searchLink } from '../ui/links.js';
 import { badge, card, facts, failure, loaded } from '../ui/parts.js';
@@ -153,7 +153,7 @@ function endButton({ id, state, attempt, reserved }, reload) {
         body: { reason, ...extra },
       }),
     });
-    if (ended) toast(`Ended transaction ${id}.`);
+    if (ended) reportEnding(ended, `Ended transaction ${id}.`);
     reload();
   }
   return html`<button type="button" @click=${end}>${verb} transaction</button>`;

@@ -96,6 +96,17 @@ export async function ask({ title, text, warnings = [], fields = [], confirm, de
 }
 
 /**
+ * Reports a final change. The API warns if another user had already made it.
+ * @param {{ warnings?: string[] | null }} response
+ * @param {string} message
+ */
+export function reportEnding({ warnings }, message) {
+  if (!warnings) return toast(message);
+  const notices = warnings.map((warning) => notice('warning', 'Nothing was changed', warning));
+  inform('Someone else was first', notices);
+}
+
+/**
  * Shows a message for a few seconds. Screen readers announce it.
  * @param {string} message
  */

@@ -6,7 +6,7 @@ import { html, nothing } from 'lit-html';
 import { path } from '../../core/api.js';
 import { href, navigate } from '../../core/router.js';
 import { can } from '../../core/session.js';
-import { ask, toast } from '../../ui/dialog.js';
+import { ask, reportEnding } from '../../ui/dialog.js';
 import { CANCEL_UNDOES_NOTHING } from '../compensations.js';
 
 const STAYS = 'The number stays in the register and is never issued again.';
@@ -34,7 +34,7 @@ export function cancelButton(namespace, document, closedThrough, reload) {
       destructive: true,
       request: ({ reason }) => cancellation(namespace, document, reason),
     });
-    if (cancelled) toast(`Cancelled ${id}.`);
+    if (cancelled) reportEnding(cancelled, `Cancelled ${id}.`);
     reload();
   }
   return html`<button type="button" aria-label="Cancel ${id}" @click=${cancel}>Cancel</button>`;

@@ -188,7 +188,7 @@ export function explainButton(namespace, gap, reload) {
       request: (values) => ({
         method: 'POST',
         path: path`/v1/namespaces/${namespace}/gaps/explain`,
-        body: { first: gap.first, ...values },
+        body: { first: gap.first, ...values, overwrite: !isUnexplained(gap) },
       }),
     });
     if (explained) toast('Saved the reason.');

@@ -2,6 +2,7 @@ package io.tidemark.http;
 
 import static io.tidemark.http.ProblemAssertions.assertProblem;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.tidemark.core.command.Envelope;
@@ -93,6 +94,9 @@ final class CompensationsTest extends SharedServer {
             pathOfFirst(second) + "/dismiss", "{\"reason\":\"by hand\"}", "X-Request-Id", "r-2");
     assertEquals("dismissed", dismissed.json().path("state").asString());
     assertEquals("by hand", dismissed.json().path("reason").asString());
+    assertFalse(dismissed.json().has("warnings"));
+    String late = server.post(pathOfFirst(second) + "/dismiss", "{\"reason\":\"late\"}").body();
+    assertTrue(late.contains("'by hand'; your reason was not recorded"), late);
     assertTrue(
         server.node.changes().stream()
             .map(Envelope::requestId)

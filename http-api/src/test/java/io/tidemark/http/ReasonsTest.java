@@ -1,4 +1,6 @@
 package io.tidemark.http;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import tools.jackson.databind.JsonNode;
 import static io.tidemark.http.ProblemAssertions.assertProblem;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -52,6 +54,61 @@ final class ReasonsTest extends RegisterServer {
       assertProblem(reply, 422, "request_invalid");
       assertTrue(reply.body().contains("must not be blank"), reply.body());
     }
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '`',
+      textBlock =
+          """
+          namespaces/a/refs/x/cancel    | 'reason'
+          namespaces/a/documents/cancel | 'id':'5','reason'
+          namespaces/a/documents/cancel | 'id':'6','reason'
+          transactions/open/void        | 'reason'
+          transactions/paid/cancel      | 'reason'
+          """)
+  void theSecondUserLearnsThatItsReasonWasNotRecorded(String path, String fields) throws Exception {
+    for (String query : List.of("?dry_run=true", "", "")) {
+      assertFalse(ok(post(path + query, fields, "first")).has("warnings"), query);
+    }
+
+    JsonNode second = ok(post(path, fields, "second"));
+
+    assertEquals("first", fields(second, "reason"));
+    assertWarns(second, "with the reason 'first'; your reason was not recorded");
+  }
+
+  @Test
+  void anotherUserIsToldEvenIfTheReasonsAgree() throws Exception {
+    enforceAccess();
+    String path = "/v1/namespaces/a/refs/x/cancel";
+    for (int attempt = 0; attempt < 2; attempt++) {
+      assertFalse(ok(server.post(path, "", as("root"))).has("warnings"));
+    }
+
+    assertWarns(
+        ok(server.post(path, "", as("admin"))),
+        "by key:%s, without a reason".formatted(NamedKeys.key("root").id()));
+  }
+
+  @Test
+  void aSecondExplanationNamesTheFirst() throws Exception {
+    String path = "namespaces/a/gaps/explain";
+    String guarded = "'first':'1','last':'4','replace':false,'reason'";
+    assertFalse(ok(post(path, "'first':'3','reason'", "first")).has("warnings"));
+
+    Reply refused = post(path, guarded, "second");
+
+    assertProblem(refused, 412, "precondition_failed");
+    assertTrue(refused.body().contains("'first'; your reason was not recorded"), refused.body());
+    assertFalse(ok(post(path, guarded, "first")).has("warnings"));
+    assertWarns(
+        ok(post(path, "'first':'2','reason'", "second")), "'first'; your reason has replaced it");
+  }
+
+  private static void assertWarns(JsonNode response, String end) {
+    assertTrue(response.at("/warnings/0").asString().endsWith(end), response.toString());
   }
 
   @Test

@@ -183,7 +183,8 @@ final class RegisterEncoding {
                 f.field(LABEL, ExplainGap::label),
                 f.number(ExplainGap::first),
                 f.number(ExplainGap::last),
-                f.text(ExplainGap::reason)));
+                f.text(ExplainGap::reason),
+                f.optional(Codec.FLAG, ExplainGap::keepsReasons, false)));
   }
 
   static void addOutcomes(Union<Outcome> union) {

@@ -513,6 +513,7 @@ final class GoldenFilesTest {
   private static void addRepairs(List<Golden<?>> goldens) throws IOException {
     goldens.add(entry("entry-put-immediate-retention", 11, RegisterSamples.IMMEDIATE_RETENTION));
     goldens.add(entry("entry-registry-import-overwrite", 11, RegisterSamples.OVERWRITE));
+    goldens.add(entry("entry-explain-gap-guarded", 13, RegisterSamples.GUARDED_EXPLANATION));
     goldens.add(extended(RegisterSamples.SHORTENED));
     goldens.add(extended(RestoreSamples.HELD));
     goldens.add(entry("entry-resume-matching", 13, RestoreSamples.RESUME));

@@ -191,7 +191,8 @@ final class RegisterSamples {
         "cancel-id",
         new RegisterCommand.CancelId(Samples.ORDERS, ID, "returned"),
         "explain-gap",
-        new RegisterCommand.ExplainGap(Samples.ORDERS, "cus_aB3x", LABEL, 347, 349, "drafts"),
+        new RegisterCommand.ExplainGap(
+            Samples.ORDERS, "cus_aB3x", LABEL, 347, 349, "drafts", false),
         "bind-id-correcting",
         new IdempotentCommand.BindId("refund-17", Samples.ORDERS, ID, CORRECTED),
         "reserve-correcting",
@@ -201,6 +202,9 @@ final class RegisterSamples {
         TestCommands.putNamespace(
             Samples.ORDERS, NamespaceRule.of(restricted), Precondition.none()));
   }
+
+  static final Command GUARDED_EXPLANATION =
+      new RegisterCommand.ExplainGap(Samples.ORDERS, "cus_aB3x", LABEL, 347, 349, "drafts", true);
 
   static Command reservationWithDateEnd() {
     return new LineCommand.ReserveRange(

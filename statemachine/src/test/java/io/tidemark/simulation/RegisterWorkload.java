@@ -105,7 +105,8 @@ final class RegisterWorkload {
             namespace.label(),
             first,
             first + chance.between(0, 2),
-            "drafts");
+            "drafts",
+            false);
       }
       case 9 ->
           TestCommands.putNamespace(

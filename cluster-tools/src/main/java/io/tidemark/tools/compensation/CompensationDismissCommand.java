@@ -40,6 +40,6 @@ final class CompensationDismissCommand implements Callable<Integer> {
     ApiCall call =
         ApiCall.idempotent(
             "POST", dryRun.addTo(CompensationCommand.path(id) + "/dismiss"), new Reason(reason));
-    return Fields.print(spec, client, client.call(call));
+    return Fields.printWithWarnings(spec, client, client.call(call));
   }
 }

@@ -11,7 +11,6 @@ import io.tidemark.tools.client.DryRunOption;
 import io.tidemark.tools.client.MayBeEmpty;
 import io.tidemark.tools.client.UrlEncoding;
 import io.tidemark.tools.namespace.NamespacePath;
-import io.tidemark.tools.output.CommandOutput;
 import io.tidemark.tools.output.Fields;
 import java.io.PrintWriter;
 import java.util.List;
@@ -80,12 +79,9 @@ final class DocumentsCancelCommand implements Callable<Integer> {
 
   private int cancelById(String printed) {
     String path = NamespacePath.of(name) + "/documents/cancel";
-    ApiResult result =
-        client.call(
-            ApiCall.idempotent("POST", dryRun.addTo(path), new CancelRequest(printed, reason)));
-    return result instanceof ApiResult.Response response && response.succeeded()
-        ? Fields.print(spec, client, result)
-        : CommandOutput.print(spec, result);
+    ApiCall call =
+        ApiCall.idempotent("POST", dryRun.addTo(path), new CancelRequest(printed, reason));
+    return Fields.printWithWarnings(spec, client, client.call(call));
   }
 
   private int cancelByRef(String given) {
@@ -98,7 +94,7 @@ final class DocumentsCancelCommand implements Callable<Integer> {
             + (ref == null ? "?unambiguous=true" : "");
     ApiResult result =
         client.call(ApiCall.idempotent("POST", dryRun.addTo(path), new Reason(reason)));
-    int exit = Fields.print(spec, client, result);
+    int exit = Fields.printWithWarnings(spec, client, result);
     PrintWriter err = spec.commandLine().getErr();
     if (isRefusal(result, Problem.Code.REF_AMBIGUOUS)) {
       err.printf("pass --ref '%1$s' or --id '%1$s'%n", given);

@@ -59,7 +59,7 @@ final class GapsExplainCommand implements Callable<Integer> {
         ApiCall.idempotent(
             "POST",
             NamespacePath.of(name) + "/gaps/explain",
-            new ExplainRequest(first, last, reason));
-    return Fields.print(spec, client, client.call(call));
+            new ExplainRequest(first, last, reason, null));
+    return Fields.printWithWarnings(spec, client, client.call(call));
   }
 }

@@ -15,6 +15,7 @@ public @interface Irreversible {
 
   String FIELD = "irreversible";
   String DRY_RUN = "dry_run";
+  String WARNINGS = "warnings";
 
   /** Says what is final after the change. */
   String value();

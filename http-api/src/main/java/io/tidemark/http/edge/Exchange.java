@@ -3,6 +3,7 @@ package io.tidemark.http.edge;
 import io.micronaut.http.HttpRequest;
 import io.micronaut.http.HttpRequestWrapper;
 import io.tidemark.clock.Ticker;
+import io.tidemark.http.annotation.Irreversible;
 import io.tidemark.http.problem.HttpProblems;
 import io.tidemark.node.service.request.RequestContext;
 import java.util.Optional;
@@ -14,6 +15,7 @@ public final class Exchange extends HttpRequestWrapper<Object> {
   private final RequestContext context;
   private final @Nullable String traceparent;
   private final long startNanos;
+  private @Nullable String warning;
 
   @SuppressWarnings("unchecked") // The body is never read through this type.
   Exchange(
@@ -53,6 +55,15 @@ public final class Exchange extends HttpRequestWrapper<Object> {
    */
   public String id() {
     return context.requestId();
+  }
+
+  /** Adds a warning to the response of an {@link Irreversible} route. */
+  public void warn(String warning) {
+    this.warning = warning;
+  }
+
+  Optional<String> warning() {
+    return Optional.ofNullable(warning);
   }
 
   /** Returns a copy with the authenticated caller. */

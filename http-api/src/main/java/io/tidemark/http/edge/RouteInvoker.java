@@ -105,6 +105,7 @@ final class RouteInvoker {
     if (exchange.parameter(Irreversible.DRY_RUN).filter(BooleanText::isTrue).isPresent()) {
       fields.put(Irreversible.DRY_RUN, true);
     }
+    exchange.warning().ifPresent(text -> fields.withArrayProperty(Irreversible.WARNINGS).add(text));
     response.body(fields.put(Irreversible.FIELD, what));
   }
 

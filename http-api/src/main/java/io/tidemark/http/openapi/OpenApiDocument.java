@@ -145,6 +145,14 @@ final class OpenApiDocument {
         .putObject(Irreversible.FIELD)
         .put("type", "string")
         .put(DESCRIPTION, "What is final; only in the response to a change that can't be undone");
+    if (!fields.has(Irreversible.WARNINGS)) {
+      fields
+          .putObject(Irreversible.WARNINGS)
+          .put("type", "array")
+          .put(DESCRIPTION, "Present if a change that can't be undone did not go as requested")
+          .putObject("items")
+          .put("type", "string");
+    }
     if (!fields.has(Irreversible.DRY_RUN)) {
       fields
           .putObject(Irreversible.DRY_RUN)

@@ -252,7 +252,7 @@ final class MarkSteps {
         client.send(
             key.tenant(),
             "explain %s %s".formatted(key.name(), span),
-            context -> service.explain(context, key.name(), span, "drafts"));
+            context -> service.explain(context, key.name(), span, "drafts", true));
       }
     };
   }

@@ -90,6 +90,24 @@ public final class SkippedSpans {
     return null;
   }
 
+  /** Returns the first gap between two values, inclusive, that has another reason, or null. */
+  public static @Nullable GapRecord withOtherReason(
+      View view, LineKey line, long first, long last, String reason) {
+    long from = first;
+    for (int spans = 0; from <= last && spans < SPANS_MAX; spans++) {
+      Map.Entry<RangeKey, GapRecord> span = containing(view, line, from);
+      if (span == null) {
+        return null;
+      }
+      GapRecord gap = span.getValue();
+      if (!gap.reason().isEmpty() && !gap.reason().equals(reason)) {
+        return gap;
+      }
+      from = gap.end();
+    }
+    return null;
+  }
+
   /** Imports and restores give no reason, so theirs is an explanation, which can be corrected. */
   private static boolean hasOriginalReason(GapRecord gap) {
     return !gap.reason().isEmpty()

@@ -101,6 +101,7 @@ public sealed interface RegisterCommand extends Command {
    * @param series ignored unless series have their own lines
    * @param last inclusive
    * @param reason 1 to 255 characters
+   * @param keepsReasons whether to refuse if one of the values has another reason
    */
   record ExplainGap(
       NamespaceName namespace,
@@ -108,11 +109,12 @@ public sealed interface RegisterCommand extends Command {
       PeriodLabel label,
       long first,
       long last,
-      String reason)
+      String reason,
+      boolean keepsReasons)
       implements RegisterCommand {
     @Override
     public int featureLevel() {
-      return FeatureLevel.GAP_REASONS;
+      return keepsReasons ? FeatureLevel.KEPT_GAP_REASONS : FeatureLevel.GAP_REASONS;
     }
   }
 }

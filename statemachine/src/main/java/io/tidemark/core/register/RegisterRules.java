@@ -79,6 +79,13 @@ public final class RegisterRules {
     if (line == null) {
       return SkippedSpans.notSkipped(command.first());
     }
+    if (command.keepsReasons()
+        && SkippedSpans.withOtherReason(
+                transition.view(), line, command.first(), command.last(), command.reason())
+            != null) {
+      return Rejected.of(
+          RejectionReason.PRECONDITION_FAILED, "the numbers have just been given another reason");
+    }
     IdRange values = new IdRange(command.first(), command.last() + rule.step(), rule.step());
     int written = transition.written();
     long gaps = transition.view().table(GapRecord.TABLE).rows();

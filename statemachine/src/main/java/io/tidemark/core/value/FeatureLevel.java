@@ -258,6 +258,9 @@ public final class FeatureLevel {
   /** Enables keeping what a write omits: atomically, and also the range of a worker pool. */
   public static final int KEPT_FIELDS = 13;
 
+  /** Enables explaining a gap only if nobody else has. */
+  public static final int KEPT_GAP_REASONS = 13;
+
   /** Enables refusing a token issuer that is known to admit strangers. */
   public static final int SHARED_AUDIENCE_CHECK = 13;
 

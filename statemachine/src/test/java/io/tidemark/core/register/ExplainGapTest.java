@@ -67,6 +67,25 @@ final class ExplainGapTest {
   }
 
   @Test
+  void aGuardedExplanationReplacesNoOtherReason() {
+    cluster.granted(Amended.class, INVOICES.explain(3, 4, "drafts"));
+
+    cluster.refused(RejectionReason.PRECONDITION_FAILED, guarded(1, 3, "tests"));
+    cluster.refused(RejectionReason.PRECONDITION_FAILED, guarded(4, 9, "tests"));
+    cluster.granted(Amended.class, guarded(1, 2, "tests"));
+    cluster.granted(Amended.class, guarded(3, 9, "drafts"));
+
+    assertEquals(
+        List.of("tests", "drafts", "drafts"),
+        cluster.records(GapRecord.TABLE).stream().map(GapRecord::reason).toList());
+  }
+
+  private static RegisterCommand guarded(long first, long last, String reason) {
+    return new RegisterCommand.ExplainGap(
+        INVOICES.name(), "", INVOICES.label(), first, last, reason, true);
+  }
+
+  @Test
   void nothingIsExplainedUnlessAllNumbersWereSkipped() {
     cluster.granted(Amended.class, INVOICES.cancel(10, ""));
     List<GapRecord> before = cluster.records(GapRecord.TABLE);

@@ -129,7 +129,7 @@ final class RegisterCluster {
     }
 
     Command explain(long first, long last, String reason) {
-      return new RegisterCommand.ExplainGap(name(), series, label(), first, last, reason);
+      return new RegisterCommand.ExplainGap(name(), series, label(), first, last, reason, false);
     }
 
     private static long startOf(int year) {

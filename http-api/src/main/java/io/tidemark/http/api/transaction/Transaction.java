@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
  * @param reason the reason given for ending it
  * @param by the principal that opened or ended it
  * @param reserved the reservations
- * @param warnings what the request to open it probably did not intend; absent if there are none
+ * @param warnings what the request probably did not intend; absent if there are none
  */
 public record Transaction(
     String id,

@@ -23,9 +23,11 @@ import io.tidemark.http.api.register.DocumentPage;
 import io.tidemark.http.api.register.ListedDocument;
 import io.tidemark.http.csv.CsvFormat;
 import io.tidemark.http.csv.CsvTable;
+import io.tidemark.http.edge.Ending;
 import io.tidemark.http.edge.Exchange;
 import io.tidemark.http.edge.Requests;
 import io.tidemark.http.edge.ResponseFactory;
+import io.tidemark.http.json.ApiNames;
 import io.tidemark.http.problem.HttpProblems;
 import io.tidemark.http.resource.Services;
 import io.tidemark.node.register.document.DocumentService;
@@ -170,12 +172,21 @@ final class DocumentsResource {
     }
     String reason = Objects.requireNonNullElse(body.reason(), "");
     DocumentService documents = services.open().documents();
-    return services.change(
-        exchange,
-        dryRun,
-        context ->
-            ListedDocument.of(
-                documents.cancelById(context, Requests.namespace(name), body.id(), reason)));
+    ListedDocument document =
+        services.change(
+            exchange,
+            dryRun,
+            context ->
+                ListedDocument.of(
+                    documents.cancelById(context, Requests.namespace(name), body.id(), reason)));
+    if (document
+        .state()
+        .equals(ApiNames.of(DocumentService.State.CANCELLED))) { // Not in a dry run.
+      new Ending(
+              document.state(), document.reason(), document.cancelledAt(), document.cancelledBy())
+          .warnIfEarlier(exchange, reason);
+    }
+    return document;
   }
 
   private static boolean isNewestFirst(@Nullable String order) {

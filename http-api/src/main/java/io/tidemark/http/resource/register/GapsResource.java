@@ -126,14 +126,28 @@ final class GapsResource {
   @Post("/{name}/gaps/explain")
   @Cost(Cost.Size.LARGE)
   @RequiresPermission(Permission.MANAGE)
-  @Errors({Code.NAMESPACE_NOT_FOUND, Code.WRONG_KIND, Code.ID_INVALID, Code.LIMIT_REACHED})
+  @Errors({
+    Code.NAMESPACE_NOT_FOUND,
+    Code.WRONG_KIND,
+    Code.ID_INVALID,
+    Code.PRECONDITION_FAILED,
+    Code.LIMIT_REACHED
+  })
   ExplainedGap explainGap(Exchange exchange, @PathVariable String name, @Body ExplainRequest body) {
     NamespaceName namespace = Requests.namespace(name);
     var typed =
         new GapService.Span(
             body.first(), Objects.requireNonNullElse(Filters.given(body.last()), body.first()));
-    GapService.Span span = gaps().explain(exchange.context(), namespace, typed, body.reason());
-    return new ExplainedGap(name, span.first(), span.last(), body.reason());
+    boolean replace = Objects.requireNonNullElse(body.overwrite(), true);
+    GapService.Explained explained =
+        gaps().explain(exchange.context(), namespace, typed, body.reason(), replace);
+    GapService.Span span = explained.span();
+    return new ExplainedGap(
+        name,
+        span.first(),
+        span.last(),
+        body.reason(),
+        explained.warning().map(List::of).orElse(null));
   }
 
   /** Returns all gaps or fails, because a partial file is easily mistaken for a complete one. */

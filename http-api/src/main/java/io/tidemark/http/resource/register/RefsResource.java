@@ -20,6 +20,7 @@ import io.tidemark.http.api.register.Document;
 import io.tidemark.http.api.register.ErasedDocumentName;
 import io.tidemark.http.api.transaction.Reason;
 import io.tidemark.http.edge.EmptyBody;
+import io.tidemark.http.edge.Ending;
 import io.tidemark.http.edge.Exchange;
 import io.tidemark.http.edge.Requests;
 import io.tidemark.http.resource.Services;
@@ -86,10 +87,15 @@ final class RefsResource {
     if (refusesAmbiguity) {
       documents.requireUnambiguous(exchange.context(), Requests.namespace(name), ref);
     }
-    return services.change(
-        exchange,
-        dryRun,
-        context -> Document.of(documents.cancel(context, Requests.namespace(name), ref, reason)));
+    Document document =
+        services.change(
+            exchange,
+            dryRun,
+            context ->
+                Document.of(documents.cancel(context, Requests.namespace(name), ref, reason)));
+    new Ending(document.state(), document.reason(), document.cancelledAt(), document.cancelledBy())
+        .warnIfEarlier(exchange, reason);
+    return document;
   }
 
   /**

@@ -17,6 +17,7 @@ import io.tidemark.http.api.transaction.CompensationPage;
 import io.tidemark.http.api.transaction.CompensationResponse;
 import io.tidemark.http.api.transaction.Reason;
 import io.tidemark.http.edge.EmptyBody;
+import io.tidemark.http.edge.Ending;
 import io.tidemark.http.edge.Exchange;
 import io.tidemark.http.resource.Services;
 import io.tidemark.node.access.guard.GuardedCompensations;
@@ -109,10 +110,14 @@ final class CompensationsResource {
       @QueryValue(value = "dry_run", defaultValue = "false") boolean dryRun,
       @Body Reason body) {
     String reason = Objects.requireNonNullElse(body.reason(), "");
-    return services.change(
-        exchange,
-        dryRun,
-        context -> CompensationResponse.of(compensations().dismiss(context, id, reason)));
+    CompensationResponse dismissed =
+        services.change(
+            exchange,
+            dryRun,
+            context -> CompensationResponse.of(compensations().dismiss(context, id, reason)));
+    new Ending(dismissed.state(), dismissed.reason(), dismissed.changedAt(), dismissed.by())
+        .warnIfEarlier(exchange, reason);
+    return dismissed;
   }
 
   private GuardedCompensations compensations() {

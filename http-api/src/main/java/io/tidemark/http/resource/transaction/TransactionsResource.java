@@ -33,6 +33,7 @@ import io.tidemark.http.api.transaction.Transaction;
 import io.tidemark.http.api.transaction.TransactionPage;
 import io.tidemark.http.api.transaction.TransactionRequest;
 import io.tidemark.http.api.transaction.VoidRequest;
+import io.tidemark.http.edge.Ending;
 import io.tidemark.http.edge.Exchange;
 import io.tidemark.http.edge.IdempotencyKey;
 import io.tidemark.http.edge.Requests;
@@ -217,8 +218,9 @@ final class TransactionsResource {
         exchange,
         dryRun,
         context ->
-            respond(
-                HttpStatus.OK,
+            ended(
+                exchange,
+                reason,
                 sparesSharedAttempt(exchange)
                     ? transactions()
                         .voidUnlessShared(context, validId(id), reason, body.attemptNumber())
@@ -261,7 +263,7 @@ final class TransactionsResource {
     return services.change(
         exchange,
         dryRun,
-        context -> respond(HttpStatus.OK, transactions().cancel(context, validId(id), reason)));
+        context -> ended(exchange, reason, transactions().cancel(context, validId(id), reason)));
   }
 
   /** Register how to undo a step, before performing it. */
@@ -290,6 +292,16 @@ final class TransactionsResource {
    *
    * @param status the HTTP status; a replayed request gets 200 instead
    */
+  private static HttpResponse<Transaction> ended(
+      Exchange exchange, String reason, TransactionStatus status) {
+    Transaction ended = Transaction.of(status);
+    if (status.replayed() && ended.endedAt() != null) {
+      new Ending(ended.state(), ended.reason(), ended.endedAt(), ended.by())
+          .warnIfEarlier(exchange, reason);
+    }
+    return respond(HttpStatus.OK, status);
+  }
+
   private static HttpResponse<Transaction> respond(
       HttpStatus status, TransactionStatus transaction) {
     MutableHttpResponse<Transaction> response = HttpResponse.ok(Transaction.of(transaction));

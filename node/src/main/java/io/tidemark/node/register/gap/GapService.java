@@ -1,6 +1,8 @@
 package io.tidemark.node.register.gap;
 
+import io.tidemark.core.event.PersonRecord;
 import io.tidemark.core.line.Lines;
+import io.tidemark.core.line.SkippedSpans;
 import io.tidemark.core.namespace.ClosedBooks;
 import io.tidemark.core.namespace.NamespaceRecord;
 import io.tidemark.core.namespace.RestoreHistory;
@@ -8,6 +10,7 @@ import io.tidemark.core.namespace.SequenceRule;
 import io.tidemark.core.register.RegisterCommand;
 import io.tidemark.core.register.RegisterOutcome;
 import io.tidemark.core.state.View;
+import io.tidemark.core.value.FeatureLevel;
 import io.tidemark.core.value.NamespaceName;
 import io.tidemark.core.value.PeriodLabel;
 import io.tidemark.node.issue.StoredNamespaces;
@@ -26,6 +29,7 @@ import io.tidemark.node.service.request.RequestContext;
 import io.tidemark.period.Period;
 import java.time.Instant;
 import java.time.LocalDate;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -107,9 +111,10 @@ public final class GapService {
   /**
    * Gives a reason for numbers that were skipped. Repeatable.
    *
-   * @return the IDs as they are printed
+   * @param replace whether to replace another reason, rather than refuse
    */
-  public Span explain(RequestContext context, NamespaceName name, Span typed, String reason) {
+  public Explained explain(
+      RequestContext context, NamespaceName name, Span typed, String reason, boolean replace) {
     commands.requireReady();
     NamespaceRecord namespace = sequence(context, name);
     MissingId first =
@@ -127,16 +132,42 @@ public final class GapService {
       throw MissingId.invalid(
           "last", last.id(), "comes before %s; swap them".formatted(first.id()));
     }
+    long to = last.place().value();
+    Optional<String> earlier =
+        state.readLocal(view -> otherReason(view, namespace, from, to, reason));
+    if (earlier.isPresent() && !replace) {
+      throw ProblemException.refused(
+          Problem.Code.PRECONDITION_FAILED,
+          "%s; your reason was not recorded".formatted(earlier.get()));
+    }
+    boolean guarded = earlier.isEmpty() && state.featureLevel() >= FeatureLevel.KEPT_GAP_REASONS;
     var command =
         new RegisterCommand.ExplainGap(
-            name,
-            from.series(),
-            new PeriodLabel(from.period()),
-            from.value(),
-            last.place().value(),
-            reason);
-    commands.untilDecided(context, command, RegisterOutcome.Amended.class);
-    return new Span(first.id(), last.id());
+            name, from.series(), new PeriodLabel(from.period()), from.value(), to, reason, guarded);
+    try {
+      commands.untilDecided(context, command, RegisterOutcome.Amended.class);
+    } catch (ProblemException e) {
+      if (!e.isRefusal(Problem.Code.PRECONDITION_FAILED)) {
+        throw e;
+      }
+      return explain(context, name, typed, reason, replace); // This reads the other's reason.
+    }
+    return new Explained(
+        new Span(first.id(), last.id()), earlier.map("%s; your reason has replaced it"::formatted));
+  }
+
+  /** Describes the first other reason that some of the numbers have. */
+  private static Optional<String> otherReason(
+      View view, NamespaceRecord namespace, Place from, long to, String reason) {
+    return Optional.ofNullable(
+            Lines.key(view, namespace, from.series(), new PeriodLabel(from.period())))
+        .map(line -> SkippedSpans.withOtherReason(view, line, from.value(), to, reason))
+        .map(gap ->
+            "it was already explained at %s%s, with the reason '%s'"
+                .formatted(
+                    Instant.ofEpochMilli(gap.timeMillis()).truncatedTo(ChronoUnit.SECONDS),
+                    gap.by().isEmpty() ? "" : " by " + PersonRecord.resolve(view, gap.by()),
+                    gap.reason()));
   }
 
   private NamespaceRecord sequence(RequestContext context, NamespaceName name) {
@@ -239,6 +270,13 @@ public final class GapService {
 
   /** The first and the last of consecutive numbers, formatted as IDs. */
   public record Span(String first, String last) {}
+
+  /**
+   * Numbers that were given a reason.
+   *
+   * @param warning present if it replaced another
+   */
+  public record Explained(Span span, Optional<String> warning) {}
 
   /**
    * One page of a gap report. The totals cover all pages.
