@@ -1,5 +1,5 @@
-import type { Problem } from '#api';
-import { api, newKey, newSequence, send, unique } from './support/cluster';
+import type { Key, Problem } from '#api';
+import { api, issue, newKey, newSequence, send, unique } from './support/cluster';
 import { button, dialog, expect, field, heading, link, open, rows, test } from './support/console';
 
 test('events are filtered, newest first, and paged without a gap or a repeat', async ({ page }) => {
@@ -29,18 +29,40 @@ test('events are filtered, newest first, and paged without a gap or a repeat', a
   await expect(page.getByRole('main')).toContainText('No events');
 });
 
-test('the dates of the filter include both days', async ({ page }) => {
-  const name = await newSequence('dated');
-  await open(page, `/audit?object=${name}`);
-  const day = (await rows(page, 'Events').locator('time').innerText()).slice(0, 10);
-  await field(page, 'To (UTC)').fill('2020-01-01');
-  await button(page, 'Apply').click();
-  await expect(page.getByRole('main')).toContainText('No events');
+// At any time, one of these zones has another date than UTC.
+for (const timezoneId of ['Pacific/Kiritimati', 'Pacific/Pago_Pago']) {
+  test.describe(timezoneId, () => {
+    test.use({ timezoneId });
+    test('the dates of the filter include both days, as the rows show them', async ({ page }) => {
+      const name = await newSequence('dated');
+      await open(page, `/audit?object=${name}`);
+      const day = (await rows(page, 'Events').locator('time').innerText()).slice(0, 10);
+      await field(page, 'To').fill('2020-01-01');
+      await button(page, 'Apply').click();
+      await expect(page.getByRole('main')).toContainText('No events');
 
-  await field(page, 'From (UTC)').fill(day);
-  await field(page, 'To (UTC)').fill(day);
-  await button(page, 'Apply').click();
-  await expect(rows(page, 'Events')).toContainText(['namespace.created']);
+      await field(page, 'From').fill(day);
+      await field(page, 'To').fill(day);
+      await button(page, 'Apply').click();
+      await expect(rows(page, 'Events')).toContainText(['namespace.created']);
+    });
+  });
+}
+
+test('a row names its document, and the filters take what the columns show', async ({ page }) => {
+  const name = await newSequence('named');
+  const [clerk, ref] = [unique('Clerk'), unique('order')];
+  const { secret } = await api<Key>('POST /v1/keys', { description: clerk, grants: [{ role: 'admin' }] });
+  const id = await issue(name, ref);
+  await api(`POST /v1/namespaces/${name}/refs/${ref}/cancel`, {}, secret);
+
+  for (const [label, text] of Object.entries({ By: clerk, Object: id }).concat([['Object', ref]])) {
+    await open(page, '/audit?action=document');
+    await field(page, label).fill(text);
+    await button(page, 'Apply').click();
+    await expect(page).toHaveURL(new RegExp(text));
+    await expect(rows(page, 'Events')).toHaveText([new RegExp(`cancelled.*${id} for ${ref}.*${clerk}`, 's')]);
+  }
 });
 
 test('the live tail adds each matching event once, at the top', async ({ page }) => {

@@ -38,8 +38,9 @@ const ABOUT_A_NAMESPACE = /^(namespace|sequence|documents?|ref|ids)\./;
  * @returns {Page}
  */
 export function auditPage(view) {
-  const { action, object, principal, from, to, page, live } = view.query;
-  const filter = { action, object, principal, from, to };
+  const { action, object, principal, request_id, from, to, page, live } = view.query;
+  const days = { from: localTime(from, '00:00'), to: localTime(to, '23:59:59.999') };
+  const filter = { action, object, principal, request_id, ...days, include_ids: 'true' };
   /** @type {Resource<unknown> | undefined} */
   let tail;
   /** @type {Resource<EventPage>} */
@@ -64,15 +65,16 @@ export function auditPage(view) {
       <section class="card">
         ${filters(view, [
           { name: 'action', label: 'Action', placeholder: 'such as key.revoked', suggestions: ACTION_GROUPS },
-          { name: 'object', label: 'Object' },
+          { name: 'object', label: 'Object', placeholder: 'name, number or ref' },
           {
             name: 'principal',
             label: 'By',
             placeholder: 'anyone',
-            suggestions: keys.value?.keys.map((key) => [`key:${key.id}`, key.description]),
+            suggestions: keys.value?.keys.map((key) => key.description || `key:${key.id}`),
           },
-          { name: 'from', label: 'From (UTC)', type: 'date' },
-          { name: 'to', label: 'To (UTC)', type: 'date' },
+          { name: 'request_id', label: 'Request' },
+          { name: 'from', label: 'From', type: 'date' },
+          { name: 'to', label: 'To', type: 'date' },
         ])}
         ${failure(tail?.error)}
         ${loaded(list, ({ events, next }) =>
@@ -86,6 +88,15 @@ export function auditPage(view) {
         )}
       </section>`,
   };
+}
+
+/**
+ * The rows show local times, so the filter's days are local too. The API reports an invalid day.
+ * @param {string | undefined} day
+ * @param {string} clock
+ */
+function localTime(day, clock) {
+  return day && (new Date(`${day}T${clock}`).toJSON() ?? day);
 }
 
 /**
@@ -130,7 +141,7 @@ const COLUMNS = [
       html`${time(event.time)}${event.action === 'ids.issued' ? html`<small>Sums up the minute before</small>` : nothing}`,
   ],
   ['Action', (event) => html`${event.action} ${event.outcome === 'refused' ? badge('refused') : nothing}`],
-  ['Object', objectOf, 'text'],
+  ['Object', (event) => html`${objectOf(event)}${event.ids?.map(printedIds)}`, 'text'],
   ['By', (event) => who(event.principal)],
   ['Request', (event) => searchLink(event.request_id)],
   ['Details', (event) => html`<button type="button" @click=${() => showEvent(event)}>Details</button>`, 'buttons'],
@@ -152,7 +163,16 @@ function objectOf({ action, object, tenant }) {
   return ABOUT_A_NAMESPACE.test(action ?? '') ? namespaceLink(object) : code(object);
 }
 
-/** @param {AuditEvent} event */
-function showEvent(event) {
+/** @param {NonNullable<AuditEvent['ids']>[number]} ids */
+function printedIds({ namespace, first, last, ref }) {
+  const rest = first === last ? nothing : html` to ${searchLink(last, namespace)}`;
+  return html`<small>${searchLink(first, namespace)}${rest}${ref ? html` for ${code(ref)}` : nothing}</small>`;
+}
+
+/**
+ * Shows the event as it is stored.
+ * @param {AuditEvent} event
+ */
+function showEvent({ ids: _, ...event }) {
   inform(event.action ?? 'Event', copyable(JSON.stringify(event, null, 2)));
 }

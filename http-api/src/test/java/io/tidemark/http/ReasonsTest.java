@@ -1,20 +1,19 @@
 package io.tidemark.http;
-import static org.junit.jupiter.api.Assertions.assertFalse;
-import tools.jackson.databind.JsonNode;
+
 import static io.tidemark.http.ProblemAssertions.assertProblem;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import io.tidemark.access.Grant;
+
 import io.tidemark.access.Grants;
-import io.tidemark.access.NamePattern;
-import io.tidemark.access.Role;
 import io.tidemark.core.value.TenantId;
-import java.time.Duration;
+import io.tidemark.http.RunningServer.Reply;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.JsonNode;
 
 /** The reasons that people give for final changes. */
 final class ReasonsTest extends RegisterServer {
@@ -81,21 +80,22 @@ final class ReasonsTest extends RegisterServer {
 
   @Test
   void anotherUserIsToldEvenIfTheReasonsAgree() throws Exception {
-    enforceAccess();
+    server.node.keys.create("root", TenantId.DEFAULT, Grants.ROOT);
+    server.node.keys.create("admin", TenantId.DEFAULT, Grants.ROOT);
     String path = "/v1/namespaces/a/refs/x/cancel";
     for (int attempt = 0; attempt < 2; attempt++) {
-      assertFalse(ok(server.post(path, "", as("root"))).has("warnings"));
+      assertFalse(ok(server.post(path, "", "X-API-Key", "root")).has("warnings"));
     }
 
     assertWarns(
-        ok(server.post(path, "", as("admin"))),
+        ok(server.post(path, "", "X-API-Key", "admin")),
         "by key:%s, without a reason".formatted(NamedKeys.key("root").id()));
   }
 
   @Test
   void aSecondExplanationNamesTheFirst() throws Exception {
     String path = "namespaces/a/gaps/explain";
-    String guarded = "'first':'1','last':'4','replace':false,'reason'";
+    String guarded = "'first':'1','last':'4','overwrite':false,'reason'";
     assertFalse(ok(post(path, "'first':'3','reason'", "first")).has("warnings"));
 
     Reply refused = post(path, guarded, "second");
@@ -113,10 +113,13 @@ final class ReasonsTest extends RegisterServer {
 
   @Test
   void aKeyNeedsNoDescriptionButMustNotHaveABlankOne() throws Exception {
-    enforceAccess();
+    server.node.keys.create("root", TenantId.DEFAULT, Grants.ROOT);
     String body = json("{'grants':[{'role':'reader'}],'description':'%s'}");
 
-    assertProblem(server.post("/v1/keys", body.replace("%s", " "), as("root")), 422, "request_invalid");
-    ok(server.post("/v1/keys", body.replace("%s", ""), as("root")));
+    assertProblem(
+        server.post("/v1/keys", body.replace("%s", " "), "X-API-Key", "root"),
+        422,
+        "request_invalid");
+    ok(server.post("/v1/keys", body.replace("%s", ""), "X-API-Key", "root"));
   }
 }

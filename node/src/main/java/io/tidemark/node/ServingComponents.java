@@ -278,7 +278,7 @@ final class ServingComponents {
         new GuardedTransactions(transactions, access.authorizer()),
         new GapService(commands, cluster, scans, printing),
         new LeaseService(commands, cluster, shares, clocks, ticker),
-        new EventService(commands, cluster, access.tokens()::signCheckpoint, ticker),
+        new EventService(commands, cluster, access.tokens()::signCheckpoint, printing, ticker),
         new SearchService(cluster, scans, decoding, printing),
         new OperationsService(
             commands, log, peers, leaderTracker, ticker, limits.get(Limit.DRAIN_MILLIS_MAX)),

@@ -21,13 +21,13 @@ final class EventQueryOptions {
   @Option(
       names = "--object",
       paramLabel = "NAME",
-      description = "Only events about this object, such as a namespace.")
+      description = "Only events about this object, such as a namespace, an ID or a ref.")
   private @Nullable String object;
 
   @Option(
       names = "--principal",
       paramLabel = "NAME",
-      description = "Only events caused by this principal.")
+      description = "Only events caused by this principal, or by the keys of this name.")
   private @Nullable String principal;
 
   @Option(
@@ -50,6 +50,13 @@ final class EventQueryOptions {
       description = "The latest time or UTC day, inclusive.")
   private @Nullable String to;
 
+  private boolean withIds;
+
+  /** Requests the printed IDs too, with which a line can't be verified. */
+  void includeIds() {
+    withIds = true;
+  }
+
   boolean isNewestFirst() {
     return newest;
   }
@@ -64,6 +71,7 @@ final class EventQueryOptions {
     query = Pages.withParameter(query, "principal", principal);
     query = Pages.withParameter(query, "request_id", requestId);
     query = Pages.withParameter(query, "from", from);
-    return Pages.withParameter(query, "to", to);
+    query = Pages.withParameter(query, "to", to);
+    return Pages.withParameter(query, "include_ids", withIds ? "true" : null);
   }
 }

@@ -11,6 +11,8 @@ import io.tidemark.tools.output.Pages;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -32,7 +34,7 @@ import picocli.CommandLine.Spec;
 final class EventsListCommand implements Callable<Integer> {
 
   private static final List<String> HEADER =
-      List.of("TIME", "ACTION", "OBJECT", "PRINCIPAL", "REQUEST");
+      List.of("TIME", "ACTION", "OBJECT", "PRINCIPAL", "REQUEST", "IDS");
 
   @Spec private CommandSpec spec;
   @Mixin private ClientOptions client;
@@ -59,6 +61,9 @@ final class EventsListCommand implements Callable<Integer> {
     }
     if (limit < 1) {
       throw new ParameterException(spec.commandLine(), "--limit must be at least 1");
+    }
+    if (client.output() == ClientOptions.Output.TABLE) {
+      query.includeIds();
     }
     EventFeed feed = new EventFeed(client, after, query);
     long left = limit;
@@ -90,12 +95,34 @@ final class EventsListCommand implements Callable<Integer> {
     List<List<String>> rows = new ArrayList<>();
     for (String line : lines) {
       Event event = ApiJson.MAPPER.readValue(line, Event.class);
-      rows.add(
+      List<String> cells =
           Pages.cells(
-              event.time(), event.action(), event.object(), event.principal(), event.requestId()));
+              event.time(),
+              event.action(),
+              event.object(),
+              event.principal(),
+              event.requestId(),
+              ids(event));
+      // Scripts rely on the number of plain columns.
+      rows.add(
+          client.output() == ClientOptions.Output.PLAIN
+              ? cells.subList(0, cells.size() - 1)
+              : cells);
     }
     return client.output() == ClientOptions.Output.PLAIN
         ? Columns.tabbed(rows)
         : Columns.aligned(HEADER, rows);
+  }
+
+  private static @Nullable String ids(Event event) {
+    List<Event.PrintedIds> ids = event.ids();
+    return ids == null
+        ? null
+        : ids.stream()
+            .map(each ->
+                each.first().equals(each.last())
+                    ? each.first()
+                    : each.first() + " to " + each.last())
+            .collect(Collectors.joining(", "));
   }
 }

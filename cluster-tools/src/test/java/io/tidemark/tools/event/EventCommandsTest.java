@@ -141,6 +141,23 @@ final class EventCommandsTest {
   }
 
   @Test
+  void onlyTheTableNamesTheDocuments() {
+    String line =
+        """
+        {"id":"c-1","action":"transaction.cancelled","ids":[{"first":"A-1","last":"A-3"}]}
+        """;
+    try (FakeNode node = FakeNode.answering(200, line)) {
+      CommandRun table = run("events", "list", "--limit=1", "--endpoints", node.url());
+      run("events", "list", "--limit=1", "-o", "json", "--endpoints", node.url());
+
+      assertTrue(table.out().endsWith("A-1 to A-3\n"), table::out);
+      assertEquals(
+          List.of(true, false),
+          node.calls().stream().map(call -> call.contains("include_ids=true")).toList());
+    }
+  }
+
+  @Test
   void filtersAndTheOrderAreSentToTheNode() {
     try (FakeNode node = FakeNode.answering(200, "")) {
       CommandRun list = run("events", "list", "--from=yesterday", "--endpoints", node.url());

@@ -91,12 +91,15 @@ final class EventsResource {
    * @param limit the maximum number of items to return
    * @param order {@code oldest} or {@code newest} first
    * @param before with {@code order=newest}: the {@code Last-Event-ID} of the previous page
-   * @param action only this action, or those of a group such as {@code transaction}
-   * @param object only events about this object, such as a namespace
-   * @param principal only events caused by this principal
+   * @param action only this action, or those of a group such as {@code transaction}. The group
+   *     {@code document} includes cancelled transactions that have numbers
+   * @param object only events about this object, such as a namespace, a document's ID or ref, or a
+   *     key's name
+   * @param principal only events caused by this principal, or by the keys of this name
    * @param requestId only events caused by this request
    * @param from the earliest time or UTC day, inclusive
    * @param to the latest time or UTC day, inclusive
+   * @param includeIds whether to add the field {@code ids}. Such lines don't match the hash chain
    * @param lastEvent the event id to resume after
    */
   @Get
@@ -141,6 +144,7 @@ final class EventsResource {
       @QueryValue("request_id") @Nullable String requestId,
       @QueryValue @Nullable String from,
       @QueryValue @Nullable String to,
+      @QueryValue(value = "include_ids", defaultValue = "false") boolean includeIds,
       @io.micronaut.http.annotation.Header(LAST_EVENT) @Nullable String lastEvent) {
     String type = responses.negotiate(exchange, List.of(LINES, STREAM));
     boolean stream = type.equals(STREAM);
@@ -167,10 +171,11 @@ final class EventsResource {
     boolean newest =
         isNewestFirst(
             orEmpty(order), end.isPresent(), cursor.isPresent() || wait != null || stream);
-    Page page =
+    Page stored =
         newest
             ? events().before(exchange.context(), end, filter, limit)
             : events().after(exchange.context(), cursor, filter, limit, timeout);
+    Page page = includeIds ? events().withIds(exchange.context().caller(), stored) : stored;
     return responses
         .text(exchange, type + "; charset=utf-8", stream ? stream(page) : lines(page))
         .header(LAST_EVENT, page.last())

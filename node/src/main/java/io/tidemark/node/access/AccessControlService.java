@@ -30,6 +30,7 @@ import io.tidemark.node.issue.StoredNamespaces;
 import io.tidemark.node.log.ClientCommands;
 import io.tidemark.node.log.ClusterState;
 import io.tidemark.node.service.request.Caller;
+import io.tidemark.node.service.request.PrincipalNames;
 import io.tidemark.node.service.request.Problem;
 import io.tidemark.node.service.request.ProblemException;
 import io.tidemark.node.service.request.RequestContext;

@@ -22,10 +22,15 @@ public final class EventLines {
 
   /** Returns the first value of a field that needs no escaping, or the empty string. */
   public static String value(EventRecord event, String name) {
+    return value(event.line(), name);
+  }
+
+  /** Like {@link #value(EventRecord, String)}, for a part of a line. */
+  public static String value(String text, String name) {
     String start = '"' + name + "\":\"";
-    int found = event.line().indexOf(start);
+    int found = text.indexOf(start);
     int begin = found + start.length();
-    return found < 0 ? "" : event.line().substring(begin, event.line().indexOf('"', begin));
+    return found < 0 ? "" : text.substring(begin, text.indexOf('"', begin));
   }
 
   /** Returns the number of the first event at or after a time, or else that of the next event. */

@@ -180,7 +180,11 @@ final class DeletedTenantTest {
     RequestContext former = new RequestContext(caller(), "r");
     EventService events =
         new EventService(
-            cluster.commands(), cluster.node.state, (_, _, _) -> "", this::reuseNameAndReadClock);
+            cluster.commands(),
+            cluster.node.state,
+            (_, _, _) -> "",
+            cluster.node.context.printing(),
+            this::reuseNameAndReadClock);
 
     Problem refusal =
         problemOf(() ->
@@ -193,7 +197,12 @@ final class DeletedTenantTest {
   void aCallerReadsOnlyItsOwnEventsAndNoneAfterTheDeletion() {
     RequestContext former = new RequestContext(caller(), "r");
     EventService events =
-        new EventService(cluster.commands(), cluster.node.state, (_, _, _) -> "", () -> 0);
+        new EventService(
+            cluster.commands(),
+            cluster.node.state,
+            (_, _, _) -> "",
+            cluster.node.context.printing(),
+            () -> 0);
     create(OTHER);
     trust(OTHER, "other-sso");
     var own = events.before(former, Optional.empty(), EventFilter.ALL, 10).events();

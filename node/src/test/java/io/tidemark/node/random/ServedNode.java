@@ -197,7 +197,7 @@ final class ServedNode {
     destinations = new DestinationService(commands, state, random);
     VoterClocks clocks = new VoterClocks(name, peers::voterClocks, Optional::empty, clock, ticker);
     leases = new LeaseService(commands, state, shares, clocks, ticker);
-    events = new EventService(commands, state, (_, _, _) -> "", ticker);
+    events = new EventService(commands, state, (_, _, _) -> "", printing, ticker);
     search = new SearchService(state, on.scans(), decoding, printing);
     limits = new LimitService(commands, state);
     survey = new StateSurvey(log, on.scans(), new SequenceForecast(printing, clock), clock, ticker);

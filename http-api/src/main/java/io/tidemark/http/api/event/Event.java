@@ -2,6 +2,7 @@ package io.tidemark.http.api.event;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.swagger.v3.oas.annotations.media.Schema;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,6 +18,8 @@ import org.jspecify.annotations.Nullable;
  * @param object the object acted on
  * @param outcome {@code done} or {@code refused}
  * @param requestId the id of the request that caused it
+ * @param ids with {@code include_ids}, the numbers that it is about, as far as the register has
+ *     them
  * @param lost sent on its own if events after the requested one are no longer retained
  * @param forked sent on its own if the requested event is not in this cluster's history
  */
@@ -31,5 +34,17 @@ public record Event(
     @Nullable String object,
     @Nullable String outcome,
     @Nullable String requestId,
+    @Nullable List<PrintedIds> ids,
     @Nullable Object lost,
-    @Nullable Object forked) {}
+    @Nullable Object forked) {
+
+  /**
+   * The numbers of one namespace, as they are printed.
+   *
+   * @param namespace the namespace
+   * @param first the first ID
+   * @param last the last ID, which may be the first
+   * @param ref the reference of a single document, unless it was erased
+   */
+  public record PrintedIds(String namespace, String first, String last, @Nullable String ref) {}
+}

@@ -20,10 +20,10 @@ import io.tidemark.template.UnreadableIdException;
 import java.util.Optional;
 
 /** Finds the documents of a namespace by their IDs. */
-record IdLookup(View view, NamespaceRecord namespace, SequencePrinting printing) {
+public record IdLookup(View view, NamespaceRecord namespace, SequencePrinting printing) {
 
   /** One of the IDs of an entry in the register. */
-  record Found(String id, Document entry, int index) {}
+  public record Found(String id, Document entry, int index) {}
 
   /**
    * Looks for an ID in what this node has applied. Only the exact spelling counts, because a newer
@@ -43,7 +43,7 @@ record IdLookup(View view, NamespaceRecord namespace, SequencePrinting printing)
   }
 
   /** Returns a namespace, unless it is deleted or this node doesn't know its time zone. */
-  static Optional<NamespaceRecord> usable(View view, TenantId tenant, NamespaceName name) {
+  public static Optional<NamespaceRecord> usable(View view, TenantId tenant, NamespaceName name) {
     NamespaceRecord stored = StoredNamespaces.find(view, tenant, name);
     SequenceRule rule = stored == null ? null : stored.rule().sequence();
     return Optional.ofNullable(stored)
@@ -74,6 +74,15 @@ record IdLookup(View view, NamespaceRecord namespace, SequencePrinting printing)
                 Problem.Code.DOCUMENT_NOT_FOUND,
                 "namespace %s has no document with the ID '%s'; check the ID and the namespace, or import the document if another system issued it"
                     .formatted(namespace.name(), id)));
+  }
+
+  /** Returns the document of a typed ID, unless the ID is unknown, ambiguous or mistyped. */
+  public Optional<Found> findTyped(String text) {
+    try {
+      return find(printed(text));
+    } catch (ProblemException _) {
+      return Optional.empty();
+    }
   }
 
   /** Returns the document that prints exactly this ID. */

@@ -7,7 +7,8 @@ import org.jspecify.annotations.Nullable;
  * Selects events. An empty text or a null time selects all.
  *
  * @param action an action, or the part before its dot, such as {@code transaction}
- * @param principal as it appears in events, or the identity behind a pseudonym
+ * @param object as it appears in events, or an ID, a ref or a key's name
+ * @param principal as it appears in events, the identity behind a pseudonym, or a key's name
  * @param from the earliest time, inclusive
  * @param to the latest time, inclusive
  */

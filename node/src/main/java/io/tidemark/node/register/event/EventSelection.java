@@ -1,6 +1,7 @@
 package io.tidemark.node.register.event;
 
 import io.tidemark.access.Permission;
+import io.tidemark.access.Principal;
 import io.tidemark.core.access.TenantRecord;
 import io.tidemark.core.event.EventRecord;
 import io.tidemark.core.event.PersonRecord;
@@ -8,8 +9,13 @@ import io.tidemark.core.state.EventHead;
 import io.tidemark.core.state.View;
 import io.tidemark.node.log.EventLines;
 import io.tidemark.node.service.request.Caller;
+import io.tidemark.node.service.request.PrincipalNames;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.function.BiPredicate;
+import java.util.function.Predicate;
 
 /** The events that a caller may read and that pass a filter, within one read of the state. */
 public final class EventSelection {
@@ -22,7 +28,8 @@ public final class EventSelection {
   private final boolean allTenants;
   private final long tenantCreatedMillis;
   private final long tenantFirstEvent;
-  private final List<String> fields = new ArrayList<>();
+  private final List<Predicate<EventRecord>> conditions = new ArrayList<>();
+  private final Map<String, String> keyNames = new HashMap<>();
 
   /** The numbers in the filter's time span: {@code first} inclusive, {@code end} exclusive. */
   private final long first;
@@ -38,7 +45,18 @@ public final class EventSelection {
    */
   public record Scan(List<EventService.Event> events, long last, long scanned, boolean more) {}
 
+  /** Creates a selection whose filter names no document. */
   public EventSelection(View view, Caller caller, EventFilter filter) {
+    this(view, caller, filter, (_, _) -> false);
+  }
+
+  /**
+   * Creates a selection.
+   *
+   * @param isAbout whether an event of the caller's tenant is about an ID or a ref
+   */
+  EventSelection(
+      View view, Caller caller, EventFilter filter, BiPredicate<EventRecord, String> isAbout) {
     this.view = view;
     this.caller = caller;
     this.allTenants = EventScope.isCluster(caller);
@@ -55,21 +73,47 @@ public final class EventSelection {
         filter.to() == null
             ? head.next()
             : EventLines.firstFrom(view, filter.to().toEpochMilli() + 1);
-    if (filter.action().isEmpty() || filter.action().contains(".")) {
-      require("action", filter.action());
-    } else {
-      String group = EventLines.field("action", filter.action() + ".");
-      fields.add(group.substring(0, group.length() - 1));
-    }
-    require("object", filter.object());
-    require("principal", stored(view, filter.principal()));
-    require("request_id", filter.requestId());
+    String action = filter.action();
+    require(
+        "action",
+        action,
+        event ->
+            (!action.contains(".") && EventLines.value(event, "action").startsWith(action + "."))
+                || (action.equals("document") && cancelsDocuments(event)));
+    require("request_id", filter.requestId(), _ -> false);
+    require(
+        "principal",
+        stored(view, filter.principal()),
+        event -> isKeyNamed(EventLines.value(event, "principal"), filter.principal()));
+    String object = filter.object();
+    require(
+        "object",
+        object,
+        event ->
+            EventLines.value(event, "action").startsWith("key.")
+                ? isKeyNamed("key:" + EventLines.value(event, "object"), object)
+                : isOfTenant(event) && isAbout.test(event, object));
   }
 
-  private void require(String name, String value) {
+  /** Selects the events whose field has a value, or that match it in another way. */
+  private void require(String name, String value, Predicate<EventRecord> otherwise) {
     if (!value.isEmpty()) {
-      fields.add(EventLines.field(name, value));
+      String field = EventLines.field(name, value);
+      conditions.add(event -> event.line().contains(field) || otherwise.test(event));
     }
+  }
+
+  /** A document that a transaction numbered is cancelled with it, and has no event of its own. */
+  private static boolean cancelsDocuments(EventRecord event) {
+    return EventLines.value(event, "action").equals("transaction.cancelled")
+        && !EventLines.value(event, "namespace").isEmpty();
+  }
+
+  private boolean isKeyNamed(String principal, String name) {
+    return keyNames
+        .computeIfAbsent(
+            principal, _ -> PrincipalNames.of(view, caller, new Principal(principal)).orElse(""))
+        .equalsIgnoreCase(name);
   }
 
   /** Returns a principal's name in events. An erased identity doesn't lead to its pseudonym. */
@@ -97,12 +141,8 @@ public final class EventSelection {
   }
 
   private boolean selects(EventRecord event) {
-    for (String field : fields) {
-      if (!event.line().contains(field)) {
-        return false;
-      }
-    }
-    return allTenants || isOfTenant(event);
+    return conditions.stream().allMatch(each -> each.test(event))
+        && (allTenants || isOfTenant(event));
   }
 
   /** Reads the events from a number on, oldest first. */

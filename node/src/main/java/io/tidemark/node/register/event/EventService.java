@@ -9,6 +9,7 @@ import io.tidemark.core.event.EventRecord;
 import io.tidemark.core.event.PersonRecord;
 import io.tidemark.core.state.EventHead;
 import io.tidemark.core.state.View;
+import io.tidemark.node.issue.support.SequencePrinting;
 import io.tidemark.node.log.ClientCommands;
 import io.tidemark.node.log.ClusterState;
 import io.tidemark.node.log.EventLines;
@@ -44,6 +45,7 @@ public final class EventService {
   private final ClientCommands commands;
   private final ClusterState state;
   private final CheckpointSigning signing;
+  private final SequencePrinting printing;
   private final Ticker ticker;
   private final PollPause pause = new PollPause(Duration.ofMillis(50));
 
@@ -53,10 +55,15 @@ public final class EventService {
    * @param ticker monotonic clock
    */
   public EventService(
-      ClientCommands commands, ClusterState state, CheckpointSigning signing, Ticker ticker) {
+      ClientCommands commands,
+      ClusterState state,
+      CheckpointSigning signing,
+      SequencePrinting printing,
+      Ticker ticker) {
     this.commands = commands;
     this.state = state;
     this.signing = signing;
+    this.printing = printing;
     this.ticker = ticker;
   }
 
@@ -104,8 +111,7 @@ public final class EventService {
           state
               .ungated()
               .readLocal(view ->
-                  new EventSelection(view, context.caller(), filter)
-                      .forwards(from, limit, scannedMax));
+                  selection(view, context.caller(), filter).forwards(from, limit, scannedMax));
       tenant.requireNotDeleted();
       next = scan.last() + 1;
       budget -= scan.scanned();
@@ -149,9 +155,31 @@ public final class EventService {
         state
             .ungated()
             .readLocal(view ->
-                new EventSelection(view, context.caller(), filter)
-                    .backwards(number, limit, SCANNED_MAX));
+                selection(view, context.caller(), filter).backwards(number, limit, SCANNED_MAX));
     return page(Optional.empty(), scan);
+  }
+
+  private EventSelection selection(View view, Caller caller, EventFilter filter) {
+    return new EventSelection(view, caller, filter, new EventIds(view, caller, printing)::isAbout);
+  }
+
+  /**
+   * Adds their printed IDs and refs to a page's events. Their lines then don't match the hashes.
+   */
+  public Page withIds(Caller caller, Page page) {
+    List<Event> events =
+        state.readLocal(view -> {
+          EventSelection selection = new EventSelection(view, caller, EventFilter.ALL);
+          EventIds ids = new EventIds(view, caller, printing);
+          return page.events().stream()
+              .map(event ->
+                  Optional.ofNullable(view.table(EventRecord.TABLE).get(numberOf(event.id())))
+                      .filter(selection::isOfTenant)
+                      .map(ids::addTo)
+                      .orElse(event))
+              .toList();
+        });
+    return new Page(page.missing(), events, page.last(), page.more());
   }
 
   /** Returns whether an event is stored, or older than all that are. */

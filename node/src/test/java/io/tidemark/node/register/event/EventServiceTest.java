@@ -54,6 +54,7 @@ final class EventServiceTest {
           new ClientCommands(node.proposer, node.leaderTracker),
           node.state,
           (event, hash, time) -> event + " " + hash,
+          node.context.printing(),
           System::nanoTime);
 
   EventServiceTest() {

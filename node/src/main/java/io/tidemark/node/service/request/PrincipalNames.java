@@ -1,10 +1,9 @@
-package io.tidemark.node.access;
+package io.tidemark.node.service.request;
 
 import io.tidemark.access.Permission;
 import io.tidemark.access.Principal;
 import io.tidemark.core.access.ApiKeyRecord;
 import io.tidemark.core.state.View;
-import io.tidemark.node.service.request.Caller;
 import java.util.Optional;
 
 /**
