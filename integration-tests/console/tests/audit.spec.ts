@@ -52,12 +52,13 @@ for (const timezoneId of ['Pacific/Kiritimati', 'Pacific/Pago_Pago']) {
 test('a row names its document, and the filters take what the columns show', async ({ page }) => {
   const name = await newSequence('named');
   const [clerk, ref] = [unique('Clerk'), unique('order')];
-  const { secret } = await api<Key>('POST /v1/keys', { description: clerk, grants: [{ role: 'admin' }] });
+  const { key } = await api<Key>('POST /v1/keys', { description: clerk, grants: [{ role: 'admin' }] });
   const id = await issue(name, ref);
-  await api(`POST /v1/namespaces/${name}/refs/${ref}/cancel`, {}, secret);
+  await api(`POST /v1/namespaces/${name}/refs/${ref}/cancel`, {}, String(key));
 
+  await open(page, '/audit');
   for (const [label, text] of Object.entries({ By: clerk, Object: id }).concat([['Object', ref]])) {
-    await open(page, '/audit?action=document');
+    await page.goto(new URL('?action=document', page.url()).href);
     await field(page, label).fill(text);
     await button(page, 'Apply').click();
     await expect(page).toHaveURL(new RegExp(text));

@@ -215,7 +215,7 @@ test('the second of two users learns that the first was earlier', async ({ page 
   await screenshot(page, 'second-cancellation');
   await answer(page, 'Close');
 
-  await open(page, `/search?q=${missing}`);
+  await page.goto(new URL(`../search?q=${missing}`, page.url()).href);
   await button(page, `Explain ${missing}`).click();
   await api(`POST /v1/namespaces/${name}/gaps/explain`, { first: missing, reason: 'A draft' });
   await answer(page, 'Save reason', { Reason: 'A test' });

@@ -64,8 +64,8 @@ export function auditPage(view) {
     content: () => html`
       <section class="card">
         ${filters(view, [
-          { name: 'action', label: 'Action', placeholder: 'such as key.revoked', suggestions: ACTION_GROUPS },
-          { name: 'object', label: 'Object', placeholder: 'name, number or ref' },
+          { name: 'action', label: 'Action', placeholder: 'any', suggestions: ACTION_GROUPS },
+          { name: 'object', label: 'Object', placeholder: 'name, ID or ref' },
           {
             name: 'principal',
             label: 'By',
