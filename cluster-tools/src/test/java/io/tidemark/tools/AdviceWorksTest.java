@@ -295,7 +295,8 @@ final class AdviceWorksTest {
   void aDeletedNamespaceComesBack() {
     sequence("previewed", "template=P{seq}");
     node.ok("namespace delete previewed --yes" + SHOP);
-    node.follow(node.ok("namespace preview previewed kind=sequence" + SHOP).err());
+    JsonNode preview = node.json("namespace preview previewed kind=sequence" + SHOP);
+    node.follow(preview.at("/warnings/0").asString());
     assertEquals("P1", generate("previewed", ""));
 
     sequence("requested", "template=Q{seq}");
