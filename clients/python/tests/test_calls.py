@@ -2,6 +2,7 @@
 
 import asyncio
 import signal
+import socket
 import threading
 
 import pytest
@@ -123,3 +124,23 @@ def test_a_time_limit_does_not_void(time_limit):
     with time_limit, FakeClient().transaction("order-1") as tx:
         signal.raise_signal(signal.SIGUSR1)
     assert tx.state == "open"
+
+
+def test_a_reused_connection_does_not_wait_for_acks(node, monkeypatch):
+    sockets = []
+    connect = socket.create_connection
+
+    def record(*arguments, **options):
+        sockets.append(connect(*arguments, **options))
+        return sockets[-1]
+
+    def reply():
+        # Later versions of httpx set the option too, so undo that.
+        sockets[0].setsockopt(socket.IPPROTO_TCP, socket.TCP_NODELAY, 0)
+        return {"ids": ["1"]}
+
+    monkeypatch.setattr(socket, "create_connection", record)
+    node.script(reply)
+    with Client(node.url) as client:
+        client.generate("orders")
+        assert sockets[0].getsockopt(socket.IPPROTO_TCP, socket.TCP_NODELAY)

@@ -9,6 +9,7 @@ import contextlib
 import contextvars
 import inspect
 import os
+import socket
 import ssl
 import threading
 import time
@@ -117,6 +118,14 @@ def tls_context(ca_file: CaFile) -> ssl.SSLContext:
         raise ValueError(f"ca_file must be the path of a PEM file of CAs: {error}") from error
 
 
+def _disable_nagle(response: httpx.Response) -> None:
+    # httpx 0.23 writes headers and body apart, and has no socket options. On a reused connection,
+    # the body would wait 40 ms for a delayed ACK. asyncio sets this option by itself.
+    if stream := response.extensions.get("network_stream"):
+        with contextlib.suppress(OSError):  # The node may have closed the connection.
+            stream.get_extra_info("socket").setsockopt(socket.IPPROTO_TCP, socket.TCP_NODELAY, 1)
+
+
 def _set_timeout(request: httpx.Request, patience: float, seconds: float) -> None:
     # TCP and TLS time out before the attempt does, which proves that nothing was sent.
     timeout = httpx.Timeout(seconds, connect=patience / 3)
@@ -208,6 +217,7 @@ class ThreadRuntime:
 
     def _exchange(self, request: httpx.Request, work: Work, end: float) -> Response:
         with contextlib.closing(self._http.get().send(request, stream=True)) as response:
+            _disable_nagle(response)
             body = bytearray()
             for chunk in response.iter_bytes():
                 if work.future.cancelled() or time.monotonic() > end:
