@@ -59,7 +59,11 @@ final class GuidesIT {
 
   /** The console's guide has no command to run. The others need more servers: see their ITs. */
   private static final Set<String> LEFT_OUT =
-      Set.of("guides/console.md", "guides/redis.md", "guides/shipping-events.md");
+      Set.of(
+          "guides/console.md",
+          "guides/postgresql-sequences.md",
+          "guides/redis.md",
+          "guides/shipping-events.md");
 
   /**
    * Sets the date, makes an HTTP error fail the command, shortens the benchmark, and accepts a slow

@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.tidemark.client.PrefetchedIds;
 import io.tidemark.client.TidemarkClient;
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.SQLException;
@@ -16,13 +15,14 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
-/** The steps of docs/guides/java-client.md that lead from a sequence of PostgreSQL to Tidemark. */
+/** Follows docs/guides/postgresql-sequences.md. */
 @ExtendWith(ClusterLogs.class)
 @Tag("slow")
 final class SequenceMoveIT {
-  private static final Path DOCUMENT = Path.of("..", "docs", "guides", "java-client.md");
-  private static final String SECTION = "## Migrate from a PostgreSQL sequence";
+  private static final Path DOCUMENT = Path.of("..", "docs", "guides", "postgresql-sequences.md");
   private static final Pattern SQL = Pattern.compile("```sql\n(.*?)```", Pattern.DOTALL);
   private static final Pattern PUT =
       Pattern.compile("curl -X PUT localhost:8080/v1/namespaces/(\\w+) -d '(.*)'");
@@ -30,11 +30,6 @@ final class SequenceMoveIT {
   private static final int ROWS = 5;
 
   @AutoClose private final RealCluster cluster = RealCluster.of(1);
-
-  private static String section() throws IOException {
-    String document = Files.readString(DOCUMENT);
-    return document.substring(document.indexOf(SECTION));
-  }
 
   private static long insert(LocalPostgres database, String id) throws SQLException {
     return database.number("insert into purchase values (%s) returning id".formatted(id));
@@ -44,13 +39,14 @@ final class SequenceMoveIT {
   void numberingContinuesWithoutADuplicateOrAGap() throws Exception {
     try (LocalPostgres database = LocalPostgres.started()) {
       cluster.startAll();
-      String section = section();
-      List<String> statements = SQL.matcher(section).results().map(sql -> sql.group(1)).toList();
-      var put = PUT.matcher(section);
+      String guide = Files.readString(DOCUMENT);
+      List<String> statements = SQL.matcher(guide).results().map(sql -> sql.group(1)).toList();
+      var put = PUT.matcher(guide);
       assertTrue(put.find());
-      long free = Long.parseLong(put.group(2).replaceAll("\\D", ""));
+      JsonNode rule = new JsonMapper().readTree(put.group(2));
+      long free = rule.path("start").asLong();
       database.run(
-          "create table purchase (id bigint primary key); create sequence purchase_seq start "
+          "create table purchase (id int primary key); create sequence purchase_seq start "
               + (free - ROWS));
       for (int i = 0; i < ROWS; i++) {
         insert(database, "nextval('purchase_seq')");
@@ -71,6 +67,9 @@ final class SequenceMoveIT {
 
       assertThrows(SQLException.class, () -> insert(database, "nextval('purchase_seq')"));
       assertEquals(2 * ROWS - 1, database.number("select count(*) from purchase"));
+      long max = rule.path("max").asLong();
+      assertEquals(max, insert(database, Long.toString(max)));
+      assertThrows(SQLException.class, () -> insert(database, Long.toString(max + 1)));
     }
   }
 }
