@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Collectors;
 
@@ -79,6 +80,21 @@ record RedisPrograms(List<String> command) {
             })();
             """
                 .formatted(script)));
+  }
+
+  /** Starts a real Redis on loopback. */
+  static Process startServer(int port, Path directory) throws IOException {
+    return start(
+        present(
+            "redis-server",
+            List.of("redis-server", "--version"),
+            "redis-server",
+            "--bind",
+            "127.0.0.1",
+            "--port",
+            Integer.toString(port),
+            "--dir",
+            directory.toString()));
   }
 
   /** Skips the test where something is missing, except in CI. */
