@@ -6,7 +6,7 @@ import { ApiError, call, path, selectedTenant } from '../core/api.js';
 import { href, navigate } from '../core/router.js';
 import { session } from '../core/session.js';
 import { ask, inform, toast } from '../ui/dialog.js';
-import { code, counted } from '../ui/format.js';
+import { counted } from '../ui/format.js';
 import { ungrouped } from './rule-fields.js';
 import { QUOTAS, SUSPENSION } from './usage.js';
 

@@ -311,6 +311,8 @@ final class ConnectionHandler extends ChannelInboundHandlerAdapter {
       throws RefusedCommandException {
     if (transactions.handles(verb)) {
       await(context, transactions.handle(verb, command, in.readerIndex() - begin, out(context)));
+    } else if (verb.takesSeveralKeys()) {
+      await(context, new KeyByKey(session, keyCommands, context.executor(), verb, command).run());
     } else if (verb.isKeyCommand()) {
       RedisKeyRequest request = RedisKeyRequest.parse(verb, command);
       if (request.count() > 0) {

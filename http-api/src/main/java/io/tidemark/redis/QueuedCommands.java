@@ -56,6 +56,9 @@ final class QueuedCommands {
     if (verb == Verb.AUTH || verb == Verb.HELLO) {
       throw new RefusedCommandException("ERR Command not allowed inside a transaction");
     }
+    if (verb.takesSeveralKeys()) {
+      throw new RefusedCommandException("ERR %s isn't atomic%s".formatted(verb, WITHOUT));
+    }
     RedisKeyRequest request = verb.isKeyCommand() ? RedisKeyRequest.parse(verb, command) : null;
     if (firstError != null) {
       return; // Nothing will run, so nothing is kept.

@@ -1,6 +1,7 @@
 package io.tidemark.redis;
 
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 
@@ -38,6 +39,13 @@ final class RedisCommand {
   /** Returns a word; the name is at index 0. */
   byte[] bytes(int index) {
     return words.get(index);
+  }
+
+  /** Returns the same command with only {@code count} arguments, from the word at an index on. */
+  RedisCommand withArguments(int index, int count) {
+    List<byte[]> chosen = new ArrayList<>(words.subList(index, index + count));
+    chosen.addFirst(words.getFirst());
+    return new RedisCommand(chosen, inline);
   }
 
   /** Returns a word decoded as UTF-8. */

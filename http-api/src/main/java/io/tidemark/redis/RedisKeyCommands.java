@@ -278,6 +278,9 @@ final class RedisKeyCommands {
         out.simpleString("OK");
       } else if (create.ifAbsent()) {
         out.nil();
+      } else if (verb == Verb.MSET
+          && PlainRule.isAt(Objects.requireNonNull(stored), create.last())) {
+        out.simpleString("OK"); // An earlier attempt may have raised it, and failed at another key.
       } else {
         out.error(SetAdvice.existing(Objects.requireNonNull(stored), create.last()));
       }

@@ -60,11 +60,11 @@ record RedisKeyRequest(Verb verb, RedisKey key, Action action) {
         switch (verb) {
           case INCR -> new Increment(1);
           case INCRBY -> increment(command.text(2));
-          case GET -> Read.VALUE;
+          case GET, MGET -> Read.VALUE;
           case EXISTS -> Read.EXISTENCE;
           case TYPE -> Read.TYPE;
           case TTL, PTTL, EXPIRETIME, PEXPIRETIME -> Read.TIME_TO_LIVE;
-          case SET -> set(command);
+          case SET, MSET -> set(command);
           case SETNX -> new Create(last(command.text(2)), true, false);
           case SETEX, PSETEX -> {
             requirePositiveTime(verb, command.text(2));

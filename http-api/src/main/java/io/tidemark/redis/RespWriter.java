@@ -67,6 +67,11 @@ final class RespWriter {
     out.writeCharSequence(resp3 ? "_\r\n" : "$-1\r\n", StandardCharsets.US_ASCII);
   }
 
+  /** Writes responses that are already encoded. */
+  void encoded(ByteBuf responses) {
+    out.writeBytes(responses);
+  }
+
   /** Starts an array of {@code size} elements. */
   void array(int size) {
     length('*', size);

@@ -4,6 +4,7 @@ import io.tidemark.http.edge.RequestIds;
 import io.tidemark.node.service.Admission;
 import io.tidemark.node.service.request.Caller;
 import io.tidemark.node.service.request.Credential;
+import io.tidemark.node.service.request.Problem;
 import io.tidemark.node.service.request.RequestContext;
 import io.tidemark.node.service.request.Requester;
 import java.net.InetAddress;
@@ -88,6 +89,10 @@ final class Session {
     ended = true;
   }
 
+  boolean hasEnded() {
+    return ended;
+  }
+
   /** Builds a credential with this connection's address, without applying it. */
   Credential credential(@Nullable String text) {
     return new Credential(text, from);
@@ -124,6 +129,14 @@ final class Session {
 
   void closeAfterResponse() {
     closing = true;
+  }
+
+  /** Makes the client reconnect, and perhaps reach another node, if that could help. */
+  void closeIfUnserved(Problem problem) {
+    // A raise that a silent node hasn't confirmed has an unknown outcome, but this node is fine.
+    boolean cutOff =
+        problem.code() == Problem.Code.NO_QUORUM && problem.effect() == Problem.Effect.REFUSED;
+    closing |= cutOff || problem.code() == Problem.Code.DRAINING;
   }
 
   /** Returns whether the connection must authenticate before it can run commands. */

@@ -14,6 +14,8 @@ enum Verb {
   INCRBY(3, 3),
   GET(2, 2),
   SET(3, CommandReader.WORDS_MAX),
+  MGET(2, CommandReader.WORDS_MAX),
+  MSET(3, CommandReader.WORDS_MAX),
   SETNX(3, 3),
   SETEX(4, 4),
   PSETEX(4, 4),
@@ -90,7 +92,7 @@ enum Verb {
   }
 
   boolean takes(int words) {
-    return words >= wordsMin && words <= wordsMax;
+    return words >= wordsMin && words <= wordsMax && (this != MSET || words % 2 == 1);
   }
 
   /** Returns whether the command is allowed before authentication. */
@@ -102,6 +104,7 @@ enum Verb {
   boolean isKeyCommand() {
     return switch (this) {
       case INCR, INCRBY, GET, SET, SETNX, SETEX, PSETEX, EXISTS, TYPE -> true;
+      case MGET, MSET -> true;
       case EXPIRE, PEXPIRE, EXPIREAT, PEXPIREAT, PERSIST -> true;
       case TTL, PTTL, EXPIRETIME, PEXPIRETIME -> true;
       default -> false;
@@ -111,6 +114,11 @@ enum Verb {
   /** Returns whether the command creates or raises one key. */
   boolean isSet() {
     return this == SET || this == SETNX || this == SETEX || this == PSETEX;
+  }
+
+  /** Returns whether more keys can follow the first. */
+  boolean takesSeveralKeys() {
+    return this == MGET || this == MSET;
   }
 
   /** Returns the error for an unsupported command. Clients match on its first words. */
