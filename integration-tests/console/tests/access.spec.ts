@@ -171,7 +171,13 @@ test('the last root key, cluster-wide roles in another tenant and deleting a ten
   await newKey('reader', { tenant });
   await visit(page, `/keys?tenant=${tenant}`);
   await button(page, 'New key').click();
-  await expect(field(dialog(page), 'Role').getByRole('option')).toHaveText([/Issuer/, /Reader/, /Auditor/, /Admin/]);
+  await expect(field(dialog(page), 'Role').getByRole('option')).toHaveText([
+    /Issuer/,
+    /Reader/,
+    /Counter/,
+    /Auditor/,
+    /Admin/,
+  ]);
 
   await visit(page, `/tenants/${tenant}`);
   await button(page, `Delete ${tenant}`).click();

@@ -15,6 +15,7 @@ import { pagedTable } from '../ui/table.js';
 const TENANT_ROLES = [
   ['issuer', 'Issuer: gets IDs and runs transactions'],
   ['reader', 'Reader: looks up IDs and documents'],
+  ['counter', 'Counter: issuer and reader, and creates counters'],
   ['auditor', 'Auditor: also reads events and keys'],
   ['admin', 'Admin: everything in the tenant'],
 ];

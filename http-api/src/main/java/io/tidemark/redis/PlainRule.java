@@ -33,14 +33,7 @@ final class PlainRule {
 
   /** Like {@link #startingAt(long)}, with a description. */
   static NamespaceRule startingAt(long start, String description) {
-    NamespaceRule rule = startingAt(start);
-    return new NamespaceRule(
-        rule.kind(),
-        rule.sequence(),
-        description,
-        rule.labels(),
-        rule.form(),
-        rule.retentionMillis());
+    return startingAt(start).withDescription(description);
   }
 
   /** Returns why a namespace can't serve as a key, or null if it can. */

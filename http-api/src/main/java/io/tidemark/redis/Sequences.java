@@ -42,8 +42,8 @@ import org.jspecify.annotations.Nullable;
  *   <li>IDs are issued from a namespace only after its rule was checked to be a {@linkplain
  *       PlainRule plain sequence}. Once the rule is frozen, the result of the check is cached.
  *   <li>Access is checked by the same {@link Admission} as over HTTP: issuing requires {@link
- *       Permission#ISSUE}, reading a key {@link Permission#READ}, and creating or raising one
- *       {@link Permission#MANAGE}.
+ *       Permission#ISSUE}, reading a key {@link Permission#READ}, creating one {@link
+ *       Permission#CREATE}, and raising one {@link Permission#MANAGE}.
  * </ol>
  */
 final class Sequences {
@@ -473,7 +473,7 @@ final class Sequences {
     NamespaceKey created = new NamespaceKey(client.context().tenant(), key.name());
     for (NamespaceName name : key.names()) {
       Problem refusal =
-          node.admission().refusal(client.context().caller(), Permission.MANAGE, name);
+          node.admission().refusal(client.context().caller(), Permission.CREATE, name);
       if (refusal != null) {
         return Problem.refused(
             refusal.code(),

@@ -130,6 +130,40 @@ final class AccessTest extends SharedServer {
   }
 
   @Test
+  void theRoleCounterCreatesOnlyPlainCountersThatAreMissing() throws Exception {
+    server.node.keys.create("app", TenantId.DEFAULT, grants(Role.COUNTER, "chat.*"));
+    String path = "/v1/namespaces/chat.1";
+    String counter = "{\"kind\":\"sequence\",\"mode\":\"monotonic\",\"start\":\"21\"}";
+
+    for (String rule :
+        List.of(
+            "{}",
+            "{\"kind\":\"ulid\"}",
+            "{\"kind\":\"sequence\",\"mode\":\"gapless\"}",
+            "{\"kind\":\"sequence\",\"template\":\"A{seq}\"}",
+            "{\"kind\":\"sequence\",\"retention\":\"1d\"}",
+            "{\"kind\":\"sequence\",\"max\":null}",
+            "{\"kind\":\"sequence\",\"never_issued\":true}")) {
+      assertProblem(send("PUT", path, "app", rule), 403, "not_allowed");
+    }
+    assertProblem(send("PUT", "/v1/namespaces/other", "app", counter), 403, "not_allowed");
+    assertEquals(201, send("PUT", path, "app", counter).status());
+    assertProblem(send("PUT", path, "app", counter), 403, "not_allowed");
+    // An issuer forwards a Redis client's creation in this way, and expects to lose a race.
+    assertProblem(
+        server.send(
+            "PUT",
+            path,
+            BodyPublishers.ofString(counter),
+            "Authorization",
+            "Bearer app",
+            "If-None-Match",
+            "*"),
+        412,
+        "precondition_failed");
+  }
+
+  @Test
   void aReaderLooksUpTheRefsThatItCanExport() throws Exception {
     server.node.keys.create("admin", TenantId.DEFAULT, grants(Role.ADMIN));
     server.node.keys.create("shop", TenantId.DEFAULT, grants(Role.ISSUER));
@@ -379,6 +413,7 @@ final class AccessTest extends SharedServer {
         {"principal":"key:shop000000000000","name":"shop","tenant":"acme","access":"enforce","root":false,"permissions":[\
         {"permission":"issue","namespaces":["orders*","refunds","tickets"]},\
         {"permission":"read","namespaces":["*"]},\
+        {"permission":"create","namespaces":["orders*","refunds"]},\
         {"permission":"manage","namespaces":["orders*","refunds"]}]}\
         """,
         send("GET", "/v1/caller", "shop", "").json().toString());

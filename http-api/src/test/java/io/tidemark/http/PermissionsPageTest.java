@@ -8,6 +8,7 @@ import io.tidemark.access.Grants;
 import io.tidemark.access.Role;
 import io.tidemark.core.value.TenantId;
 import io.tidemark.http.RunningServer.Reply;
+import java.net.http.HttpRequest.BodyPublisher;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -37,7 +38,7 @@ final class PermissionsPageTest extends SharedServer {
       <!-- PermissionsPageTest generates this page by sending each request with each role. -->
 
       These are the [routes](routes.md) that each [role](../operations/security.md#keys) can use while access control is enforced.
-      A key that is limited to some namespaces can use them only for those namespaces. Requests for another tenant require `root`, but `cluster-auditor` reads the usage of all.
+      A key that is limited to some namespaces can use them only for those namespaces. Requests for another tenant require `root`, but `cluster-auditor` reads the usage of all. `counter` can `PUT` only a plain counter that is missing.
       """;
 
   /** Each role comes after those that it includes. */
@@ -121,10 +122,15 @@ final class PermissionsPageTest extends SharedServer {
             .replace("{tenant}/usage", "default/usage")
             .replaceAll("\\{[^}]*}", "x1");
     String method = route.substring(0, route.indexOf(' '));
+    BodyPublisher body = BodyPublishers.noBody();
+    if (route.equals("PUT /v1/namespaces/{name}")) { // Here the permission depends on the rule.
+      path += "?dry_run=true";
+      body = BodyPublishers.ofString("{\"kind\":\"sequence\"}");
+    }
     Reply reply =
         key.equals(NO_KEY)
-            ? server.send(method, path, BodyPublishers.noBody())
-            : server.send(method, path, BodyPublishers.noBody(), "Authorization", "Bearer " + key);
+            ? server.send(method, path, body)
+            : server.send(method, path, body, "Authorization", "Bearer " + key);
     String code =
         reply.status() >= 400 && reply.body().startsWith("{")
             ? reply.json().path("code").asString()

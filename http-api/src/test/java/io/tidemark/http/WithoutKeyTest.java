@@ -98,7 +98,7 @@ final class WithoutKeyTest extends SharedServer {
     assertShows("/metrics", "tenant=\"default\"");
     assertShows("/v1/cluster/findings", "Another tenant has nearly");
     assertEquals(
-        List.of("issue", "read", "manage", "audit", "keys", "monitor", "operate"),
+        List.of("issue", "read", "create", "manage", "audit", "keys", "monitor", "operate"),
         ok(server.get("/v1/caller")).findValuesAsString("permission"));
   }
 

@@ -398,6 +398,26 @@ final class RedisKeyCommandsTest {
   }
 
   @Test
+  void theRoleCounterCreatesAndSeedsKeysButRaisesNone() {
+    List<NamePattern> names = List.of(new NamePattern("chat.*"));
+    node.keys.create("app", TenantId.DEFAULT, new Grants(List.of(new Grant(Role.COUNTER, names))));
+
+    redis.expect(
+        """
+        AUTH app => +OK
+        INCR chat:1 => :1
+        SET chat:2 20 => +OK
+        SETNX chat:3 30 => :1
+        SET chat:2 20 => +OK
+        SET chat:2 99 => -NOPERM .* has no permission manage .*
+        MSET chat:1 99 chat:4 40 => -NOPERM .*; MSET has set 1 of 2 keys
+        MGET chat:1 chat:2 chat:3 chat:4 => ['1', '20', '30', '40']
+        MGET chat:1 other => -NOPERM .*
+        INCR other => -NOPERM .*
+        """);
+  }
+
+  @Test
   void aReaderMayReadTheTimeToLiveButNotSetIt() {
     node.put("n", PlainRule.startingAt(1));
     node.keys.create("reader", TenantId.DEFAULT, new Grants(List.of(new Grant(Role.READER))));

@@ -179,6 +179,17 @@ final class IssuerRedisIT {
   }
 
   @Test
+  void theRoleCounterCreatesKeysButRaisesNone() {
+    try (Jedis redis = connect(newKey("--role", "counter", "--namespace", "chat.*"))) {
+      assertEquals("PONG", redis.ping());
+      assertEquals(1, redis.incr("chat:1"));
+      assertEquals("OK", redis.mset("chat:2", "20", "chat:3", "30"));
+      assertError("NOPERM", () -> redis.set("chat:2", "99"));
+      assertEquals(List.of("1", "20", "30"), redis.mget("chat:1", "chat:2", "chat:3"));
+    }
+  }
+
+  @Test
   void theVoterSeesTheTenantAndTheAddressOfTheClient() throws IOException {
     assertTrue(voter().put("/v1/tenants/acme", "{}").ok());
     String key = newKey("--role", "admin", "--tenant", "acme", "--network", CLIENT_HOST + "/32");

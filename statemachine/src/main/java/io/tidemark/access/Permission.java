@@ -8,6 +8,8 @@ public enum Permission {
   ISSUE(PermissionScope.NAMESPACE),
   /** Read namespace rules and decode IDs. */
   READ(PermissionScope.NAMESPACE),
+  /** Create a plain counter that is missing, at any start. {@link #MANAGE} allows that too. */
+  CREATE(PermissionScope.NAMESPACE),
   /** Change namespace rules and raise high-water marks. */
   MANAGE(PermissionScope.NAMESPACE),
   /** Read a tenant's keys and reports. */

@@ -1,6 +1,7 @@
 package io.tidemark.access;
 
 import static io.tidemark.access.Permission.AUDIT;
+import static io.tidemark.access.Permission.CREATE;
 import static io.tidemark.access.Permission.ISSUE;
 import static io.tidemark.access.Permission.KEYS;
 import static io.tidemark.access.Permission.MANAGE;
@@ -19,7 +20,7 @@ public enum Role {
   /** Manages nodes and membership. */
   OPERATOR(EnumSet.of(OPERATE, Permission.MONITOR)),
   /** Manages a tenant: its namespaces, keys and reports. */
-  ADMIN(EnumSet.of(ISSUE, READ, MANAGE, AUDIT, KEYS)),
+  ADMIN(EnumSet.of(ISSUE, READ, CREATE, MANAGE, AUDIT, KEYS)),
   /** An application that generates IDs. */
   ISSUER(EnumSet.of(ISSUE)),
   /** Reads rules and decodes IDs. */
@@ -31,7 +32,10 @@ public enum Role {
   /** An auditor of the default tenant that also reads the events of all other tenants. */
   CLUSTER_AUDITOR(EnumSet.of(READ, AUDIT, Permission.CLUSTER_AUDIT)),
   /** A job that saves backups. */
-  BACKUP(EnumSet.of(Permission.BACKUP));
+  BACKUP(EnumSet.of(Permission.BACKUP)),
+
+  /** An application that creates its own counters, as Redis clients do. */
+  COUNTER(EnumSet.of(ISSUE, READ, CREATE));
 
   @SuppressWarnings("ImmutableEnumChecker") // The set is unmodifiable.
   private final Set<Permission> permissions;

@@ -183,6 +183,7 @@ final class EnumEncoding {
                 case MONITOR -> "monitor";
                 case CLUSTER_AUDITOR -> "cluster-auditor";
                 case BACKUP -> "backup";
+                case COUNTER -> "counter";
               });
 
   static final Codec<ArchiveMode> ARCHIVE_MODE =

@@ -360,6 +360,7 @@ final class GoldenFilesTest {
             TokenEncoding.ISSUERS::decode));
     goldens.add(accessEnumNames("entry-access-words", 5));
     goldens.add(accessEnumNames("entry-access-words-level6", 6));
+    goldens.add(accessEnumNames("entry-access-words-level13", 13));
     for (Outcome outcome : AccessSamples.outcomes()) {
       goldens.add(replies("reply-access-" + nameOf(outcome), List.of(outcome)));
     }

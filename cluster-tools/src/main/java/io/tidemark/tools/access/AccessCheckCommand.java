@@ -30,7 +30,7 @@ final class AccessCheckCommand implements Callable<Integer> {
   @Parameters(
       index = "1",
       paramLabel = "PERMISSION",
-      description = "One of issue, read, manage, audit, keys, monitor, operate, root.")
+      description = "One of issue, read, create, manage, audit, keys, monitor, operate, root.")
   private String permission = "";
 
   @Parameters(

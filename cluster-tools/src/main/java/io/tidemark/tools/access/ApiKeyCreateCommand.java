@@ -44,7 +44,7 @@ final class ApiKeyCreateCommand implements Callable<Integer> {
       split = ",",
       paramLabel = "ROLE",
       description =
-          "The roles to grant: admin, issuer, reader or auditor; in tenant default also"
+          "The roles to grant: admin, issuer, counter, reader or auditor; in tenant default also"
               + " root, operator, monitor, cluster-auditor or backup. Separate several with"
               + " commas.")
   private List<String> roles = List.of();

@@ -64,9 +64,13 @@ public final class ClusterRoles {
   /** Returns the lowest feature level that supports all of these roles. */
   public static int featureLevel(Grants grants) {
     return grants.list().stream()
-            .map(Grant::role)
-            .anyMatch(role -> role == Role.CLUSTER_AUDITOR || role == Role.BACKUP)
-        ? FeatureLevel.CLUSTER_ROLES
-        : FeatureLevel.ACCESS;
+        .mapToInt(grant ->
+            switch (grant.role()) {
+              case ROOT, OPERATOR, ADMIN, ISSUER, READER, AUDITOR, MONITOR -> FeatureLevel.ACCESS;
+              case CLUSTER_AUDITOR, BACKUP -> FeatureLevel.CLUSTER_ROLES;
+              case COUNTER -> FeatureLevel.COUNTER_ROLE;
+            })
+        .max()
+        .orElse(FeatureLevel.ACCESS);
   }
 }

@@ -100,6 +100,11 @@ public record NamespaceRule(
     return sequence == null ? SequenceRule.ZONE_DEFAULT : sequence.periods().zone();
   }
 
+  /** Returns a copy with another description. */
+  public NamespaceRule withDescription(String other) {
+    return new NamespaceRule(kind, sequence, other, labels, form, retentionMillis, closing);
+  }
+
   /** Returns a copy with another retention. */
   public NamespaceRule withRetention(long millis) {
     return new NamespaceRule(kind, sequence, description, labels, form, millis, closing);

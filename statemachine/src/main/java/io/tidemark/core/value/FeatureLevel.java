@@ -261,6 +261,9 @@ public final class FeatureLevel {
   /** Enables explaining a gap only if nobody else has. */
   public static final int KEPT_GAP_REASONS = 13;
 
+  /** Enables the role {@code counter}. */
+  public static final int COUNTER_ROLE = 13;
+
   /** Enables refusing a token issuer that is known to admit strangers. */
   public static final int SHARED_AUDIENCE_CHECK = 13;
 

@@ -40,8 +40,8 @@ public record CallerIdentity(
    *
    * @param permission the permission
    * @param namespaces patterns within the tenant: an exact name, or a prefix and {@code *}, which
-   *     matches any suffix, even an empty one. Only issue, read and manage can have patterns other
-   *     than {@code *}
+   *     matches any suffix, even an empty one. Only issue, read, create and manage can have
+   *     patterns other than {@code *}
    */
   public record HeldPermission(
       @Schema(oneOf = Permission.class) String permission, List<String> namespaces) {}

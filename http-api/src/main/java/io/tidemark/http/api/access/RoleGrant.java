@@ -25,7 +25,7 @@ public record RoleGrant(
     implements Validated {
 
   static final String ROLES =
-      "root, operator, admin, issuer, reader, auditor, monitor, cluster-auditor, backup";
+      "root, operator, admin, issuer, reader, auditor, monitor, cluster-auditor, backup, counter";
 
   static RoleGrant of(Grant grant) {
     return new RoleGrant(

@@ -4,6 +4,7 @@ import io.tidemark.core.namespace.Closing;
 import io.tidemark.core.namespace.Kind;
 import io.tidemark.core.namespace.NamespaceRecord;
 import io.tidemark.core.namespace.NamespaceRule;
+import io.tidemark.core.namespace.SequenceMode;
 import io.tidemark.core.namespace.SequenceRule;
 import io.tidemark.core.value.NamespaceName;
 import io.tidemark.http.api.namespace.Namespace;
@@ -13,8 +14,10 @@ import io.tidemark.http.json.ApiNames;
 import io.tidemark.http.json.JsonFields;
 import io.tidemark.http.json.MalformedJsonException;
 import io.tidemark.http.json.MergePatch;
+import io.tidemark.node.namespace.Safeguard;
 import io.tidemark.node.service.request.Problem;
 import io.tidemark.node.service.request.ProblemException;
+import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
@@ -41,6 +44,22 @@ record NamespaceBody(NamespaceRule rule, boolean neverIssued) {
               .formatted(name, ApiNames.of(kind)));
     }
     return RuleParser.parse(name, fields);
+  }
+
+  /**
+   * Returns whether this is a sequence that chooses only its start, its description and a mode
+   * other than gapless, and that keeps the limits of a deleted one.
+   */
+  boolean isPlainCounter(Set<Safeguard> omitted) {
+    SequenceRule sequence = rule.sequence();
+    if (sequence == null || sequence.mode() == SequenceMode.GAPLESS || neverIssued) {
+      return false;
+    }
+    NamespaceRule plain =
+        NamespaceRule.of(
+            SequenceRule.DEFAULT.withMode(sequence.mode()).withStart(sequence.start()));
+    return omitted.containsAll(EnumSet.complementOf(EnumSet.of(Safeguard.START)))
+        && rule.equals(plain.withDescription(rule.description()));
   }
 
   /** Applies a JSON merge patch to the stored rule. */

@@ -118,6 +118,12 @@ final class NamespaceChanges {
     };
   }
 
+  /** Returns whether a PUT means to create the namespace, and not to replace it. */
+  boolean onlyCreates(Exchange exchange, NamespaceName name, Precondition precondition) {
+    return precondition instanceof Precondition.Absent
+        || (precondition instanceof Precondition.None && stored(exchange, name).isEmpty());
+  }
+
   private static Preconditions conditions(Exchange exchange) {
     HttpHeaders headers = exchange.request().getHeaders();
     return Preconditions.parse(

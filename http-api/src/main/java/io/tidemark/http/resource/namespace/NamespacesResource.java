@@ -21,6 +21,7 @@ import io.swagger.v3.oas.annotations.media.Schema;
 import io.swagger.v3.oas.annotations.parameters.RequestBody;
 import io.swagger.v3.oas.annotations.responses.ApiResponse;
 import io.swagger.v3.oas.annotations.tags.Tag;
+import io.tidemark.access.Grants;
 import io.tidemark.access.Permission;
 import io.tidemark.core.namespace.Precondition;
 import io.tidemark.core.value.NamespaceName;
@@ -138,7 +139,7 @@ final class NamespacesResource {
    */
   @Put("/{name}")
   @Cost(Cost.Size.SMALL)
-  @RequiresPermission(Permission.MANAGE)
+  @RequiresPermission(value = Permission.MANAGE, or = Permission.CREATE)
   @Parameter(name = "If-Match", in = ParameterIn.HEADER, description = IF_MATCH)
   @Parameter(
       name = "If-None-Match",
@@ -172,7 +173,13 @@ final class NamespacesResource {
             immediateRetention,
             RuleParser.omitted(fields),
             Objects.requireNonNullElse(spelling, ""));
+    Grants grants = exchange.context().caller().grants();
+    boolean onlyCounters =
+        grants.allow(Permission.CREATE, name) && !grants.allow(Permission.MANAGE, name);
     if (!fields.has("kind")) {
+      if (onlyCounters) {
+        services.require(exchange, Permission.MANAGE, namespace);
+      }
       return changed(
           options,
           changes()
@@ -184,6 +191,14 @@ final class NamespacesResource {
     }
     NamespaceBody parsed = RuleParser.parse(namespace, fields);
     Precondition precondition = changes().precondition(exchange, namespace);
+    if (onlyCounters) {
+      if (parsed.isPlainCounter(options.omitted())
+          && changes().onlyCreates(exchange, namespace, precondition)) {
+        precondition = new Precondition.Absent();
+      } else {
+        services.require(exchange, Permission.MANAGE, namespace);
+      }
+    }
     return changed(options, changes().put(exchange, namespace, parsed, precondition, options));
   }
 
