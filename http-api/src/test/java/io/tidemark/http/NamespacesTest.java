@@ -3,6 +3,7 @@ package io.tidemark.http;
 import static io.tidemark.http.ProblemAssertions.assertFaults;
 import static io.tidemark.http.ProblemAssertions.assertProblem;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.tidemark.core.namespace.Kind;
@@ -62,6 +63,51 @@ final class NamespacesTest extends SharedServer {
     assertEquals(200, changed.status(), changed.body());
     assertEquals("\"2\"", changed.header("ETag"));
     assertEquals("invoices", changed.json().path("description").asString());
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "{}",
+        SEQUENCE,
+        "{'kind':'typeid','prefix':'user','labels':{'team':'a'}}",
+        "{'kind':'snowflake','layout':{'preset':'twitter'},'workers':'512-1023'}",
+        "{'kind':'sequence','mode':'monotonic','start':'7','max':'9999','range_size_max':'1'}",
+        "{'kind':'sequence','mode':'gapless','template':'{date:yyyy}-{seq:6}','reset':'yearly',"
+            + "'zone':'Europe/Berlin','late':'31d','retention':'10y','closed_through':'2025-12-31'}"
+      })
+  void aPutAcceptsTheBodyThatGetOrPutReturned(String rule) throws Exception {
+    Reply created = server.put(ORDERS, rule.replace('\'', '"'));
+    assertEquals(201, created.status(), created.body());
+    assertEquals(
+        200, server.post("/generate", "{\"namespace\":\"orders\",\"ref\":\"a\"}").status());
+    NamespaceRule stored = server.node.rule(NAME);
+    String read = server.get(ORDERS).body();
+
+    for (String body : List.of(read, created.body(), read)) {
+      Reply reply = sendBack("PUT", ORDERS, body);
+      assertEquals(200, reply.status(), reply.body());
+      assertFalse(reply.body().contains("is ignored"), reply.body());
+      assertEquals(stored, server.node.rule(NAME));
+    }
+    assertEquals(200, sendBack("POST", ORDERS + "/preview", read).status());
+  }
+
+  @Test
+  void aCopyOfAUsedSequenceWarnsThatItBeginsAgain() throws Exception {
+    server.put(ORDERS, SEQUENCE);
+    server.post("/generate", "{\"namespace\":\"orders\"}");
+
+    Reply copy =
+        sendBack("PUT", "/v1/namespaces/copy", server.get(ORDERS).body().replace("orders", "copy"));
+
+    assertEquals(201, copy.status(), copy.body());
+    assertTrue(copy.body().contains("high_water_mark is ignored, so copy begins at its start, 1"));
+  }
+
+  /** Skips the check of the request's schema, which lists only the fields that have an effect. */
+  private static Reply sendBack(String method, String path, String response) throws Exception {
+    return server.send(method, path, BodyPublishers.ofString(response));
   }
 
   @Test

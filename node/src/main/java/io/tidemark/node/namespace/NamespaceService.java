@@ -575,6 +575,14 @@ public final class NamespaceService {
     public List<String> warnings() {
       return effects.warnings();
     }
+
+    /** Returns a copy with one more warning. */
+    public Change withWarning(String warning) {
+      List<String> all = new ArrayList<>(warnings());
+      all.add(warning);
+      var more = new Effects(effects.before(), effects.pendingRetention(), all, effects.kept());
+      return new Change(namespace, created, inForceOn, stillHolding, heldUntilMillis, more);
+    }
   }
 
   /**

@@ -130,7 +130,7 @@ final class NamespacesResource {
    * Create or replace a namespace's rule. Omitted fields take their defaults, except {@code start},
    * {@code max}, {@code max_length}, {@code allowed_series}, {@code chronological}, {@code workers}
    * and {@code closed_through}. Those stay, also after a deletion. Null clears each of them but
-   * {@code closed_through}.
+   * {@code closed_through}. The body may be the response to a GET, whose status is ignored.
    *
    * @param dryRun whether to return the response of the change, and change nothing
    * @param immediateRetention whether a shorter retention takes effect at once, not after seven
@@ -189,6 +189,7 @@ final class NamespacesResource {
                   options,
                   stored -> NamespaceBody.withoutKind(namespace, stored, Requests.fields(body))));
     }
+    ReturnedRule returned = ReturnedRule.takeFrom(fields);
     NamespaceBody parsed = RuleParser.parse(namespace, fields);
     Precondition precondition = changes().precondition(exchange, namespace);
     if (onlyCounters) {
@@ -199,7 +200,8 @@ final class NamespacesResource {
         services.require(exchange, Permission.MANAGE, namespace);
       }
     }
-    return changed(options, changes().put(exchange, namespace, parsed, precondition, options));
+    Change change = changes().put(exchange, namespace, parsed, precondition, options);
+    return changed(options, returned.withWarning(change));
   }
 
   /**
@@ -336,6 +338,7 @@ final class NamespacesResource {
   }
 
   private NamespaceBody previewed(Exchange exchange, NamespaceName name, JsonFields fields) {
+    var _ = ReturnedRule.takeFrom(fields);
     Optional<String> through = fields.text("closed_through");
     boolean alone = fields.isEmpty();
     through.ifPresent(day -> fields.addText("closed_through", day));
