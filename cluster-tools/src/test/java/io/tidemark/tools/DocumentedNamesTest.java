@@ -47,6 +47,7 @@ final class DocumentedNamesTest {
           "SpringBootTest",
           "GeneratedValue",
           "EventSource",
+          "MultiDbClient",
           "IdType.ASSIGN_ID",
           "--key-id",
           "--no-hooks",

@@ -108,9 +108,7 @@ final class CommandLog {
     if (AccessLog.isEnabled()) {
       log(entry, status);
     }
-    if (problem.code() == Problem.Code.DRAINING) {
-      session.closeAfterResponse(); // The client will reconnect, and may reach another node.
-    }
+    session.closeIfUnserved(problem);
     return ErrorText.of(problem);
   }
 

@@ -51,14 +51,7 @@ final class ConnectionCommands {
       case HELLO -> {
         return hello(session, command, out);
       }
-      case PING -> {
-        if (command.size() == 2) {
-          out.text(command.bytes(1));
-        } else {
-          out.simpleString("PONG");
-        }
-      }
-      case ECHO -> out.text(command.bytes(1));
+      case PING, ECHO -> checkHealth(session, command, out);
       case SELECT -> {
         if (command.wordEquals(1, "0")) {
           out.simpleString("OK");
@@ -91,6 +84,22 @@ final class ConnectionCommands {
       default -> throw new IllegalArgumentException(verb + " is about a key");
     }
     return null;
+  }
+
+  /**
+   * Clients and proxies choose a node by these commands. A failed check isn't logged or counted as
+   * a refused command.
+   */
+  private void checkHealth(Session session, RedisCommand command, RespWriter out) {
+    Problem problem = node.reasonToLeave();
+    if (problem != null) {
+      session.closeIfUnserved(problem);
+      out.error(ErrorText.of(problem));
+    } else if (command.size() == 2) {
+      out.text(command.bytes(1));
+    } else {
+      out.simpleString("PONG");
+    }
   }
 
   boolean isStarting() {

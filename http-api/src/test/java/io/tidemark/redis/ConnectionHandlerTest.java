@@ -42,6 +42,8 @@ import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests the exact bytes of a connection's responses. */
 final class ConnectionHandlerTest {
@@ -364,6 +366,33 @@ final class ConnectionHandlerTest {
 
     assertRefused("TRYAGAIN draining: it stops", "INCR n");
     assertEquals(2, registry.get("tidemark.redis.failures").counter().count());
+    assertFalse(channel.isActive());
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "PING, NOT_READY, LOADING not_ready, true",
+    "PING, DRAINING, TRYAGAIN draining, false",
+    "PING, NO_QUORUM, TRYAGAIN no_quorum, false",
+    "ECHO x, DRAINING, TRYAGAIN draining, false"
+  })
+  void aHealthCheckFailsWhileTheNodeCannotServe(
+      String check, Problem.Code code, String error, boolean staysOpen) {
+    node.problem = Problem.unavailable(code, "why");
+
+    assertRefused(error + ": why", check);
+
+    assertEquals(staysOpen, channel.isActive());
+    assertEquals(0, registry.get("tidemark.redis.failures").counter().count());
+  }
+
+  @Test
+  void aNodeWithoutAQuorumClosesTheConnectionAfterItsRefusal() {
+    assertResponses(":1\r\n", "INCR n");
+    node.problem = Problem.unavailable(Problem.Code.NO_QUORUM, "it is alone");
+
+    assertResponses("-TRYAGAIN no_quorum: it is alone\r\n", "INCR n", "GET n");
+
     assertFalse(channel.isActive());
   }
 

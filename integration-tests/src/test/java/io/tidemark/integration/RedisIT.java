@@ -10,6 +10,7 @@ import io.lettuce.core.api.sync.RedisCommands;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -117,6 +118,40 @@ final class RedisIT {
       assertEquals(Long.parseLong(first.get(key)) + 1, second.incr(key));
       assertTrue(second.incr(key) > mark);
     }
+  }
+
+  @Test
+  void pingFailsWhileANodeIsDrainedOrAlone() {
+    RealNode node = cluster.node(0);
+    String member = "/v1/cluster/members/" + node.name();
+    try {
+      assertTrue(node.call("POST", member + "/drain", Map.of(), "{}").ok());
+      awaitPing("TRYAGAIN draining");
+    } finally {
+      assertTrue(node.call("POST", member + "/undrain", Map.of(), "{}").ok());
+    }
+    awaitPing("PONG");
+
+    cluster.node(1).kill();
+    cluster.node(2).kill();
+    awaitPing("TRYAGAIN no_quorum");
+    cluster.start(cluster.node(1));
+    awaitPing("PONG");
+  }
+
+  private void awaitPing(String prefix) {
+    cluster
+        .node(0)
+        .await(
+            RealCluster.PATIENCE,
+            "PING returns " + prefix,
+            () -> {
+              try (Jedis jedis = new Jedis("127.0.0.1", firstPort, 30_000)) {
+                return jedis.ping().startsWith(prefix);
+              } catch (JedisDataException e) {
+                return String.valueOf(e.getMessage()).startsWith(prefix);
+              }
+            });
   }
 
   private static String replyToSet(Jedis jedis, String key, long value) {

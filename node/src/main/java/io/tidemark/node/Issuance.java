@@ -103,6 +103,14 @@ final class Issuance implements DrainService.Work {
     return service;
   }
 
+  /** Returns a problem if this node has been without a majority for longer than an election. */
+  @Nullable Problem cutOff() {
+    return leaderTracker.isLost() || !confirmation.isLive(environment.ticker().nanos())
+        ? Problem.unavailable(
+            Problem.Code.NO_QUORUM, "this node reaches no majority; retry on another node")
+        : null;
+  }
+
   LeaderTracker leaderTracker() {
     return leaderTracker;
   }

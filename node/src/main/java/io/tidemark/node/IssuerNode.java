@@ -348,6 +348,12 @@ public final class IssuerNode implements NodeServices {
     return open == null ? notReady() : null;
   }
 
+  @Override
+  public @Nullable Problem reasonToLeave() {
+    Open now = open;
+    return draining || now == null ? outOfService() : now.issuance().cutOff();
+  }
+
   /** Only a voter knows the state of the cluster. */
   @Override
   public Overview overview() {

@@ -363,6 +363,21 @@ public final class Node implements NodeServices {
     return ClusterStatusService.health(member, notReadyReason(this::notIssuingReason));
   }
 
+  @Override
+  public @Nullable Problem reasonToLeave() {
+    if (isDraining()) {
+      return draining ? Issuance.STOPPING : DrainService.drained(config.name());
+    }
+    Serving open = servingClients();
+    if (open == null || !open.issuance().isOpen()) {
+      return notReady();
+    }
+    Optional<String> stall = stall(_ -> true);
+    return stall.isPresent()
+        ? Problem.unavailable(Problem.Code.NO_QUORUM, stall.get())
+        : open.issuance().cutOff();
+  }
+
   /** Returns the serving part, or null until access control is initialized. */
   private @Nullable Serving servingIfInitialized() {
     Serving open = serving;

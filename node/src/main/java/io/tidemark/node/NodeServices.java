@@ -57,6 +57,15 @@ public interface NodeServices extends IdIssuing, ClusterObservation {
     }
   }
 
+  /**
+   * Returns why a client should take its counters to another node: this one is {@linkplain
+   * #outOfService out of service}, drained, stalled or cut off. Null if it is none of these. An
+   * ordinary election doesn't count, because it affects all nodes. Never blocks.
+   */
+  default @Nullable Problem reasonToLeave() {
+    return outOfService();
+  }
+
   /** Returns where to send all requests other than plain ones for IDs; null on a member. */
   default @Nullable Forwarding forwarding() {
     return null;

@@ -123,11 +123,7 @@ public final class DrainService implements DrainControl {
   private DrainResult pause() {
     boolean quiet;
     try {
-      quiet =
-          work.pause(
-              Problem.unavailable(
-                  Problem.Code.DRAINING, "%s is drained; retry on another node".formatted(self)),
-              requestMillisMax);
+      quiet = work.pause(drained(self), requestMillisMax);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       return stopping();
@@ -146,6 +142,12 @@ public final class DrainService implements DrainControl {
       LOG.info("node {} serves again", self);
     }
     return DrainResult.done("");
+  }
+
+  /** Returns the error that the clients of a drained node get. */
+  public static Problem drained(NodeName node) {
+    return Problem.unavailable(
+        Problem.Code.DRAINING, "%s is drained; retry on another node".formatted(node));
   }
 
   private DrainResult stopping() {
