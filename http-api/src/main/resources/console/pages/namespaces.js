@@ -9,12 +9,11 @@ import { href, navigate } from '../core/router.js';
 import { can } from '../core/session.js';
 import { ask, toast } from '../ui/dialog.js';
 import { filters } from '../ui/form.js';
-import { code, compact, NONE, relativeTime, time } from '../ui/format.js';
+import { code, compact, count, NONE, relativeTime, time } from '../ui/format.js';
 import { badge, empty, loaded } from '../ui/parts.js';
 import { pagedTable } from '../ui/table.js';
 
 const REFRESH_MILLIS = 10_000;
-const SOON_MILLIS = 90 * 86_400_000;
 const NEVER_MILLIS = 1000 * 365 * 86_400_000;
 
 /**
@@ -23,18 +22,40 @@ const NEVER_MILLIS = 1000 * 365 * 86_400_000;
  */
 export function namespacesPage(view) {
   if (view.query.deleted) return deletedPage(view);
+  /** @type {Column<Namespace>[]} */
+  const columns = [
+    ['Name', (namespace) => nameCell(namespace, path`/namespaces/${namespace.name}`), 'text'],
+    ['Kind', kindOf],
+    ['Template', (namespace) => code(namespace.template)],
+    ['IDs per second', rateOf, 'number'],
+    ['Left', valuesLeft, 'number'],
+    ['Runs out', exhaustion],
+  ];
   return {
     title: 'Namespaces',
     actions: () => html`
       <a class="button" href=${deletedUrl()}>Deleted</a>
       ${can('manage') ? html`<a class="button primary" href=${href('/new-namespace')}>New namespace</a>` : nothing}`,
-    content: namespaceList(view, [
-      ['Name', (namespace) => nameCell(namespace, path`/namespaces/${namespace.name}`), 'text'],
-      ['Kind', kindOf],
-      ['Template', (namespace) => code(namespace.template)],
-      ['IDs per second', rateOf, 'number'],
-      ['Runs out', exhaustion],
-    ]),
+    content: namespaceList(view, columns, nearestEndFirst(view)),
+  };
+}
+
+/**
+ * Moves the namespaces whose end is in sight to the top of the first page.
+ * @param {View} view
+ * @returns {(page: Namespace[]) => Namespace[]}
+ */
+function nearestEndFirst(view) {
+  const { search, page } = view.query;
+  /** @type {Resource<NamespacePage>} */
+  const ending = view.load(
+    { path: '/v1/namespaces', query: { search, ending: 'true', limit: 50 } },
+    { every: REFRESH_MILLIS },
+  );
+  return (rows) => {
+    const first = ending.value?.namespaces ?? [];
+    const others = rows.filter((row) => !first.some(({ name }) => name === row.name));
+    return page ? others : [...first, ...others];
   };
 }
 
@@ -79,9 +100,9 @@ function undeleteButton({ name }) {
 /**
  * @param {View} view
  * @param {Column<Namespace>[]} columns
- * @param {(a: Namespace, b: Namespace) => number} [order] within a page
+ * @param {(page: Namespace[]) => Namespace[]} [arrange]
  */
-export function namespaceList(view, columns, order = () => 0) {
+export function namespaceList(view, columns, arrange = (page) => page) {
   const { search, deleted, page } = view.query;
   /** @type {Resource<NamespacePage>} */
   const list = view.load(
@@ -95,7 +116,7 @@ export function namespaceList(view, columns, order = () => 0) {
   return () => html`
     <section class="card">
       ${filters(view, [{ name: 'search', label: 'Name contains', type: 'search' }])}
-      ${loaded(list, (value) => pagedTable({ name: 'Namespaces', rows: value.namespaces.toSorted(order), next: value.next_page_token, columns, whenEmpty }))}
+      ${loaded(list, (value) => pagedTable({ name: 'Namespaces', rows: arrange(value.namespaces), next: value.next_page_token, columns, whenEmpty }))}
     </section>`;
 }
 
@@ -118,10 +139,17 @@ export function rateOf({ kind, per_second: rate }) {
 }
 
 /** @param {Namespace} namespace */
-export function exhaustion({ values_left: left, exhausted_at: at }) {
-  if (left === '0') return badge('exhausted', 'bad');
+function valuesLeft({ nearest_end: end }) {
+  if (!end?.values_left) return NONE;
+  const amount = end.values_left.length > 12 ? 'plenty' : count(end.values_left);
+  return end.series ? html`${amount} in ${code(end.series)}` : amount;
+}
+
+/** @param {Namespace} namespace */
+export function exhaustion({ nearest_end: end }) {
+  const at = end?.exhausted_at;
+  if (end?.severity === 'critical') return badge('exhausted', 'bad');
+  if (end?.severity === 'warning') return html`<span class="badge warning">${at ? relativeTime(at) : 'few left'}</span>`;
   if (!at) return NONE;
-  const remaining = Date.parse(at) - Date.now();
-  if (remaining < SOON_MILLIS) return html`<span class="badge warning">${relativeTime(at)}</span>`;
-  return remaining < NEVER_MILLIS ? relativeTime(at) : 'in over 1,000 years';
+  return Date.parse(at) - Date.now() < NEVER_MILLIS ? relativeTime(at) : 'in over 1,000 years';
 }

@@ -3,10 +3,10 @@ package io.tidemark.findings;
 import io.tidemark.access.Permission;
 import io.tidemark.core.value.NamespaceKey;
 import io.tidemark.http.api.cluster.Findings.Severity;
+import io.tidemark.node.namespace.Risk;
+import io.tidemark.node.namespace.Risk.Cause;
 import io.tidemark.node.namespace.RuleFix;
 import io.tidemark.node.operate.StateReport;
-import io.tidemark.node.operate.StateReport.Cause;
-import io.tidemark.node.operate.StateReport.Risk;
 import io.tidemark.node.service.request.Caller;
 import java.util.List;
 
@@ -47,7 +47,8 @@ final class NamespaceFindings {
             subject,
             severity,
             CHECK,
-            "Namespace %s%s is %s".formatted(name, subject.ofTenant(), condition(cause)),
+            "Namespace %s%s is %s%s"
+                .formatted(name, subject.ofTenant(), condition(cause), where(risk, caller)),
             advice(found, risk, caller, name + subject.tenantOption()));
       }
       int others = all.size() - named.size();
@@ -80,6 +81,11 @@ final class NamespaceFindings {
   private static boolean mayRead(Caller caller, NamespaceKey key) {
     return caller.grants().isRoot()
         || (key.tenant().equals(caller.tenant()) && caller.may(Permission.READ, key.name()));
+  }
+
+  /** The name of a series is the tenant's data. */
+  private static String where(Risk risk, Caller caller) {
+    return risk.line().isEmpty() || !mayRead(caller, risk.namespace()) ? "" : " in " + risk.line();
   }
 
   private static String condition(Cause cause) {

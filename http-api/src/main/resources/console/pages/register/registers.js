@@ -32,7 +32,7 @@ export function registersPage(view) {
         'number',
       ],
     ],
-    (a, b) => Number(isGapless(b)) - Number(isGapless(a)),
+    (page) => page.toSorted((a, b) => Number(isGapless(b)) - Number(isGapless(a))),
   );
   return {
     title: 'Documents',

@@ -14,6 +14,7 @@ import io.tidemark.node.cluster.process.ClockReports;
 import io.tidemark.node.cluster.process.OwnIncarnation;
 import io.tidemark.node.issue.IdGenerators;
 import io.tidemark.node.issuer.feed.StateChange;
+import io.tidemark.node.namespace.NamespaceMoves;
 import io.tidemark.replica.apply.AppliedListener;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -28,6 +29,7 @@ final class AppliedWatch implements AppliedListener {
   private final ChangeLog changes = new ChangeLog();
   private volatile @Nullable Watching watching;
   private volatile @Nullable Authorizer activeAuthorizer;
+  private volatile NamespaceMoves moves = new NamespaceMoves();
 
   /** The components that react to applied entries. */
   private record Watching(IdGenerators generators, ClockReports clock, OwnIncarnation own) {}
@@ -36,6 +38,11 @@ final class AppliedWatch implements AppliedListener {
   void setAuthorizer(Authorizer next) {
     activeAuthorizer = next;
     next.renew(); // Picks up the changes that were applied earlier.
+  }
+
+  /** Reports later commands to this collector, which must not have been read yet. */
+  void setMoves(NamespaceMoves next) {
+    moves = next;
   }
 
   /** Starts notifying these components. The generators must reflect everything applied so far. */
@@ -49,6 +56,7 @@ final class AppliedWatch implements AppliedListener {
     for (int i = 0; i < replies.size(); i++) {
       Envelope envelope = entry.envelopes().get(i);
       Outcome outcome = replies.get(i).outcome();
+      moves.applied(envelope, outcome);
       StateChange change = StateChange.of(envelope, outcome);
       if (change != null) {
         invalidate(change, now);
@@ -82,6 +90,7 @@ final class AppliedWatch implements AppliedListener {
 
   @Override
   public void stateReplaced(ClusterRecord cluster) {
+    moves.allChanged();
     Authorizer authorizer = activeAuthorizer;
     if (authorizer != null) {
       authorizer.renew();

@@ -22,12 +22,11 @@ import io.tidemark.node.config.identity.StartRefusedException;
 import io.tidemark.node.issue.IdGenerators;
 import io.tidemark.node.issue.IssuingRules;
 import io.tidemark.node.log.ReplicatedLog;
-import io.tidemark.node.namespace.SequenceForecast;
+import io.tidemark.node.namespace.NamespaceWatch;
 import io.tidemark.node.operate.AutomaticUpgrade;
 import io.tidemark.node.operate.StateSurvey;
 import io.tidemark.node.operate.encryption.EncryptionComponents;
 import io.tidemark.node.operate.meter.NamespaceMeters;
-import io.tidemark.node.operate.meter.SequenceMeters;
 import io.tidemark.node.operate.meter.TenantMeters;
 import io.tidemark.node.service.IdIssuing;
 import io.tidemark.node.service.IdText;
@@ -274,20 +273,18 @@ public final class Serving implements IdIssuing {
     OwnIncarnation own = new OwnIncarnation(name, number, faults);
     applied.startNotifying(opened, parts.clockReports, own);
     own.compareWith(member.read(View::cluster));
-    new SequenceMeters(opened, member, new SequenceForecast(parts.printing, wall), wall)
-        .register(registry);
     TenantMeters tenants = new TenantMeters(registry, parts.survey::tenants, wall, ticker);
     Recurring.run(
         scheduler,
         "measure quotas and keys",
         TenantMeters.POLL_MILLIS,
         () -> tenants.poll(Thread::startVirtualThread));
-    NamespaceMeters blocked = new NamespaceMeters(registry, parts.survey::risks, ticker);
+    NamespaceMeters namespaces = new NamespaceMeters(registry, parts.watch, wall, ticker);
     Recurring.run(
         scheduler,
-        "count blocked namespaces",
-        NamespaceMeters.POLL_MILLIS,
-        () -> blocked.poll(Thread::startVirtualThread));
+        "watch the namespaces",
+        NamespaceWatch.REFRESH_MILLIS,
+        () -> namespaces.poll(Thread::startVirtualThread));
     parts.disk.poll();
     Recurring.run(
         scheduler, "compare disk space with the reserve", DiskWatch.POLL_MILLIS, parts.disk::poll);

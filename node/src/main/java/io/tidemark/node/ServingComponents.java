@@ -42,7 +42,7 @@ import io.tidemark.node.log.ReplicatedLog;
 import io.tidemark.node.log.StateReader;
 import io.tidemark.node.log.TenantShares;
 import io.tidemark.node.namespace.NamespaceService;
-import io.tidemark.node.namespace.SequenceForecast;
+import io.tidemark.node.namespace.NamespaceWatch;
 import io.tidemark.node.namespace.decode.DecodingService;
 import io.tidemark.node.namespace.mark.LeaderRanges;
 import io.tidemark.node.namespace.mark.MarkService;
@@ -107,6 +107,7 @@ final class ServingComponents {
   final IdIssuing guarded;
   final ServiceSet services;
   final JobThread scans;
+  final NamespaceWatch watch;
   final StateSurvey survey;
   final AutomaticUpgrade automaticUpgrade;
   final @Nullable ScheduledExecutorService backupThread;
@@ -135,6 +136,8 @@ final class ServingComponents {
     this.member = member;
     this.scans = environment.load().scans();
     StateReader state = member;
+    this.watch = new NamespaceWatch(state, scans, wall, ticker);
+    applied.setMoves(watch.moves());
     this.encryption = encryption;
     SecureRandom random = new SecureRandom();
     this.log = member;
@@ -230,7 +233,7 @@ final class ServingComponents {
     this.automaticUpgrade =
         new AutomaticUpgrade(
             services.upgrades(), state, () -> automatic && name.equals(log.leader()));
-    this.survey = new StateSurvey(state, scans, new SequenceForecast(printing, wall), wall, ticker);
+    this.survey = new StateSurvey(state, scans, watch, ticker);
     ArchiveMeters.register(registry, state, member.archive(), wall);
     applied.setAuthorizer(access.authorizer());
     DocumentIssuing documents = new DocumentIssuing(issuance.service(), cluster, printing);
@@ -261,7 +264,7 @@ final class ServingComponents {
     ClusterState ungated = cluster.ungated();
     ArchiveService archive = new ArchiveService(commands, ungated, member.archive(), ticker);
     return new ServiceSet(
-        new NamespaceService(commands, peers, cluster, scans, limits, wall, printing),
+        new NamespaceService(commands, peers, cluster, scans, limits, wall, printing, watch),
         new MarkService(
             commands,
             peers,

@@ -1,10 +1,16 @@
 package io.tidemark.tools.namespace;
 
+import static java.util.Objects.requireNonNullElse;
+
 import io.tidemark.http.api.namespace.Namespace;
 import io.tidemark.http.api.namespace.NamespacePage;
+import io.tidemark.http.api.namespace.NearestEnd;
 import io.tidemark.tools.client.ClientOptions;
 import io.tidemark.tools.client.MayBeEmpty;
 import io.tidemark.tools.output.Pages;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
@@ -17,7 +23,7 @@ import picocli.CommandLine.Spec;
 /** Prints all namespaces. */
 @Command(
     name = "list",
-    description = "Print all namespaces.",
+    description = "Print all namespaces, in the table with the nearest end first.",
     footer = {
       "",
       "Examples:",
@@ -26,7 +32,23 @@ import picocli.CommandLine.Spec;
     })
 final class NamespaceListCommand implements Callable<Integer> {
   private static final List<String> HEADER =
-      List.of("NAME", "KIND", "MODE", "GENERATION", "HIGH-WATER MARK", "FROZEN", "DESCRIPTION");
+      List.of(
+          "NAME",
+          "KIND",
+          "MODE",
+          "GENERATION",
+          "HIGH-WATER MARK",
+          "FROZEN",
+          "DESCRIPTION",
+          "LEFT",
+          "RUNS OUT");
+
+  private static final NearestEnd NO_END = new NearestEnd("ok", null, null, null, null);
+  private static final List<String> RISING_SEVERITIES = List.of("ok", "warning", "critical");
+  private static final Comparator<NearestEnd> NEAREST_FIRST =
+      Comparator.<NearestEnd>comparingInt(end -> -RISING_SEVERITIES.indexOf(end.severity()))
+          .thenComparing(end -> requireNonNullElse(end.exhaustedAt(), Instant.MAX))
+          .thenComparingLong(end -> requireNonNullElse(end.valuesLeft(), Long.MAX_VALUE));
 
   private static final List<String> DELETED_HEADER =
       List.of("NAME", "KIND", "TEMPLATE", "HIGH-WATER MARK", "DELETED", "DESCRIPTION");
@@ -56,7 +78,14 @@ final class NamespaceListCommand implements Callable<Integer> {
           DELETED_HEADER,
           NamespaceListCommand::deletedRow);
     }
-    return Pages.print(spec, client, path, NamespacePage.class, HEADER, NamespaceListCommand::row);
+    return Pages.printSorted(
+        spec,
+        client,
+        path,
+        NamespacePage.class,
+        HEADER,
+        NamespaceListCommand::row,
+        Comparator.comparing(NamespaceListCommand::endOf, NEAREST_FIRST));
   }
 
   private static List<String> deletedRow(Namespace namespace) {
@@ -74,6 +103,7 @@ final class NamespaceListCommand implements Callable<Integer> {
   private static List<String> row(Namespace namespace) {
     Namespace.SequenceSettings sequence = namespace.sequence();
     Namespace.CurrentMark mark = namespace.mark();
+    NearestEnd end = endOf(namespace);
     return Pages.cells(
         namespace.name(),
         namespace.kind(),
@@ -81,6 +111,22 @@ final class NamespaceListCommand implements Callable<Integer> {
         namespace.generation(),
         mark == null ? null : mark.highWaterMark(),
         namespace.frozen(),
-        namespace.description());
+        namespace.description(),
+        end.series() == null ? end.valuesLeft() : end.valuesLeft() + " in " + end.series(),
+        runsOut(end));
+  }
+
+  private static NearestEnd endOf(Namespace namespace) {
+    return requireNonNullElse(namespace.nearestEnd(), NO_END);
+  }
+
+  private static String runsOut(NearestEnd end) {
+    Instant at = end.exhaustedAt();
+    String date = at == null ? "" : at.truncatedTo(ChronoUnit.SECONDS).toString();
+    return switch (end.severity()) {
+      case "critical" -> "exhausted";
+      case "warning" -> at == null ? "low" : date + " (low)";
+      default -> date;
+    };
   }
 }

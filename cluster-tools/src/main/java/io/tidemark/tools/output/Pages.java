@@ -8,6 +8,7 @@ import io.tidemark.tools.client.ApiResult;
 import io.tidemark.tools.client.ClientOptions;
 import io.tidemark.tools.client.UrlEncoding;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -38,6 +39,18 @@ public final class Pages {
     return print(spec, client, path, type, header, row, _ -> "");
   }
 
+  /** Prints all pages, and sorts the table. Other outputs keep the order of the pages. */
+  public static <T, P extends Page<T>> int printSorted(
+      CommandSpec spec,
+      ClientOptions client,
+      String path,
+      Class<P> type,
+      List<String> header,
+      Function<T, List<String>> row,
+      Comparator<T> order) {
+    return print(spec, client, path, type, header, row, _ -> "", order);
+  }
+
   /**
    * Prints all pages, with a summary below the table. JSON output is the last page, with the items
    * of all pages.
@@ -52,6 +65,18 @@ public final class Pages {
       List<String> header,
       Function<T, List<String>> row,
       Function<P, String> summary) {
+    return print(spec, client, path, type, header, row, summary, (_, _) -> 0);
+  }
+
+  private static <T, P extends Page<T>> int print(
+      CommandSpec spec,
+      ClientOptions client,
+      String path,
+      Class<P> type,
+      List<String> header,
+      Function<T, List<String>> row,
+      Function<P, String> summary,
+      Comparator<T> order) {
     String itemsField =
         Stream.of(type.getRecordComponents())
             .filter(component -> component.getType() == List.class)
@@ -60,7 +85,7 @@ public final class Pages {
             .orElseThrow();
     // JSON output keeps the fields that this release doesn't know.
     ArrayNode items = ApiJson.MAPPER.createArrayNode();
-    List<List<String>> rows = new ArrayList<>();
+    List<T> all = new ArrayList<>();
     JsonNode json;
     P page;
     String token = null;
@@ -74,7 +99,7 @@ public final class Pages {
       if (client.output() == ClientOptions.Output.JSON) {
         json.path(itemsField).forEach(items::add);
       } else {
-        page.items().forEach(item -> rows.add(row.apply(item)));
+        all.addAll(page.items());
       }
       token = page.nextPageToken();
     } while (token != null);
@@ -82,8 +107,10 @@ public final class Pages {
         spec,
         switch (client.output()) {
           case JSON -> whole(json, itemsField, items).toString();
-          case TABLE -> Columns.aligned(header, rows) + summary.apply(page);
-          case PLAIN -> Columns.tabbed(rows);
+          case TABLE ->
+              Columns.aligned(header, all.stream().sorted(order).map(row).toList())
+                  + summary.apply(page);
+          case PLAIN -> Columns.tabbed(all.stream().map(row).toList());
         });
     return ExitCode.OK.code();
   }

@@ -33,9 +33,9 @@ final class NamespaceCommandsTest {
       assertEquals(0, finished.exit(), finished.err());
       assertEquals(
           """
-          NAME     KIND      MODE   GENERATION  HIGH-WATER MARK  FROZEN  DESCRIPTION
-          orders   sequence  range  3           501              true    -
-          default  uuid7     -      -           -                -       -
+          NAME     KIND      MODE   GENERATION  HIGH-WATER MARK  FROZEN  DESCRIPTION  LEFT  RUNS OUT
+          orders   sequence  range  3           501              true    -            -     -
+          default  uuid7     -      -           -                -       -            -     -
           """,
           finished.out());
       assertEquals(
@@ -66,6 +66,33 @@ final class NamespaceCommandsTest {
               "GET /v1/namespaces?deleted=true&limit=1000 application/json",
               "POST /v1/namespaces/orders/undelete application/json"),
           node.calls());
+    }
+  }
+
+  @Test
+  void theTableBeginsWithTheNearestEndAndPlainOutputStaysInOrder() {
+    String page =
+        """
+        {"namespaces":[
+          {"name":"a"},
+          {"name":"b","nearest_end":{"severity":"ok","values_left":"900"}},
+          {"name":"c","nearest_end":{"severity":"ok","exhausted_at":"2090-01-01T00:00:00.5Z"}},
+          {"name":"d","nearest_end":{"severity":"warning","values_left":"7"}},
+          {"name":"e","nearest_end":{"severity":"critical","values_left":"0","series":"OSL"}}]}
+        """;
+    try (FakeNode node = FakeNode.answering(200, page)) {
+      CommandRun table = run("namespace", "list", "--endpoints", node.url());
+      CommandRun plain = run("namespace", "list", "-o", "plain", "--endpoints", node.url());
+
+      assertEquals(
+          List.of("e 0 in OSL exhausted", "d 7 low", "c 2090-01-01T00:00:00Z", "b 900", "a"),
+          table
+              .out()
+              .lines()
+              .skip(1)
+              .map(line -> line.replaceAll(" +-", "").replaceAll(" +", " "))
+              .toList());
+      assertEquals("abcde", plain.out().replaceAll("\t.*\n", ""));
     }
   }
 
@@ -107,7 +134,7 @@ final class NamespaceCommandsTest {
       CommandRun finished = run("namespace", "list", "-o", "plain", "--endpoints", node.url());
 
       assertEquals(
-          "a\tsequence\tlater\t2\t7\ttrue\t-\nb\tsnowflake\t-\t1\t-\tfalse\tposts\n",
+          "a\tsequence\tlater\t2\t7\ttrue\t-\t-\t-\nb\tsnowflake\t-\t1\t-\tfalse\tposts\t-\t-\n",
           finished.out(),
           finished.err());
     }

@@ -312,11 +312,6 @@ public final class IdGenerators {
     return end;
   }
 
-  /** Returns the namespaces in use. */
-  public List<NamespaceKey> keysInUse() {
-    return List.copyOf(ofNamespace.keySet());
-  }
-
   /** Returns how many namespaces are in use. */
   public int inUse() {
     return ofNamespace.size();

@@ -37,6 +37,7 @@ import io.tidemark.node.service.request.RequestContext;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -44,6 +45,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongFunction;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Changes and reads ID rules through the replicated log. */
@@ -68,6 +70,7 @@ public final class NamespaceService {
   private final NodeLimits limits;
   private final InstantSource wall;
   private final SequenceForecast outlook;
+  private final NamespaceWatch watch;
   private final ConditionalChanges changes;
   private final ClosingCheck closings;
 
@@ -78,7 +81,8 @@ public final class NamespaceService {
       JobThread scans,
       NodeLimits limits,
       InstantSource wall,
-      SequencePrinting printing) {
+      SequencePrinting printing,
+      NamespaceWatch watch) {
     this.commands = commands;
     this.peers = peers;
     this.state = state;
@@ -86,6 +90,7 @@ public final class NamespaceService {
     this.limits = limits;
     this.wall = wall;
     this.outlook = new SequenceForecast(printing, wall);
+    this.watch = watch;
     this.closings = new ClosingCheck(state, scans);
     this.changes = new ConditionalChanges(state.ungated());
   }
@@ -345,14 +350,14 @@ public final class NamespaceService {
   public Listed get(RequestContext context, NamespaceName name, Consistency consistency) {
     ensureConsistency(context, consistency);
     return state.readLocal(
-        view -> outlook.listed(view, StoredNamespaces.require(view, context.tenant(), name)));
+        view -> listed(view, StoredNamespaces.require(view, context.tenant(), name)));
   }
 
   /** Returns the tombstone of a deleted namespace. The read is linearizable. */
   public Optional<Listed> findDeleted(RequestContext context, NamespaceName name) {
     return state.read(view ->
         Optional.ofNullable(tombstone(view, context.tenant(), name))
-            .map(tombstone -> outlook.listed(view, tombstone)));
+            .map(tombstone -> listed(view, tombstone)));
   }
 
   private static @Nullable NamespaceRecord tombstone(
@@ -440,10 +445,47 @@ public final class NamespaceService {
       return Optional.empty();
     }
     boolean more = found.size() > limit;
-    List<Listed> listed = outlook.listed(view, more ? found.subList(0, limit) : found);
+    List<Listed> listed =
+        outlook.listed(view, more ? found.subList(0, limit) : found, watch::notableSeries);
     return Optional.of(
         new Page(
             listed, more ? Optional.of(found.get(limit - 1).name().value()) : Optional.empty()));
+  }
+
+  /**
+   * Lists the namespaces that are low on IDs or have a forecast, nearest end first. The choice can
+   * be some seconds old, and omits far ends if there are hundreds.
+   */
+  public Page listEnding(
+      RequestContext context, int limit, Consistency consistency, String search) {
+    ensureConsistency(context, consistency);
+    String part = search.toLowerCase(Locale.ROOT);
+    List<NamespaceName> names =
+        watch.all().stream()
+            .filter(each -> each.key().tenant().equals(context.tenant()))
+            .filter(each -> each.outlooks().stream().anyMatch(Outlook::isInSight))
+            .filter(each -> each.key().name().value().contains(part))
+            .filter(each -> context.caller().may(Permission.READ, each.key().name()))
+            .sorted(
+                Comparator.comparing(
+                        (WatchedNamespace each) -> each.outlooks().getFirst(),
+                        Outlook.NEAREST_FIRST)
+                    .thenComparing(WatchedNamespace::key))
+            .limit(Math.clamp(limit, 1, PAGE_MAX))
+            .map(each -> each.key().name())
+            .toList();
+    return state.readLocal(view -> {
+      List<NamespaceRecord> found =
+          names.stream()
+              .flatMap(
+                  name -> Stream.ofNullable(StoredNamespaces.find(view, context.tenant(), name)))
+              .toList();
+      return new Page(outlook.listed(view, found, watch::notableSeries), Optional.empty());
+    });
+  }
+
+  private Listed listed(View view, NamespaceRecord namespace) {
+    return outlook.listed(view, List.of(namespace), watch::notableSeries).getFirst();
   }
 
   private void ensureConsistency(RequestContext context, Consistency consistency) {
@@ -502,20 +544,22 @@ public final class NamespaceService {
    * @param highWaterMark the first value never reserved; empty for kinds without a line
    * @param line the remaining capacity; empty for kinds without a line
    * @param held whether a restore has put the namespace on hold
+   * @param nearestEnd of its layout, or of all its series and open periods
    */
   public record Listed(
       NamespaceRecord namespace,
       OptionalLong highWaterMark,
       Optional<LineStatus> line,
       boolean held,
-      Optional<PendingRetention> pendingRetention) {}
+      Optional<PendingRetention> pendingRetention,
+      Optional<Outlook> nearestEnd) {}
 
   /**
    * The remaining capacity of a line.
    *
    * @param period the label of the current period; empty if the line never resets
    * @param left how many values can still be reserved
-   * @param all the total number of values in the line
+   * @param all the number of values against which that is judged
    * @param exhausted when the line runs out at the recent rate; empty if unknown, or if the period
    *     ends first
    * @param perSecond how many values were taken per second in the last minutes

@@ -64,10 +64,14 @@ public record RuleFix(String advice, List<String> fields) {
                 : "retention=" + DurationText.of(pending.formerMillis())));
   }
 
-  /** Returns the change that lifts every limit that a sequence is about to reach. */
-  public static RuleFix ofFewValues(View view, NamespaceRecord namespace, long mark) {
+  /**
+   * Returns the change that lifts every limit that a line is about to reach.
+   *
+   * @param ownSeries empty unless each series has its own lines
+   */
+  static RuleFix ofFewValues(View view, NamespaceRecord namespace, String ownSeries, long mark) {
     SequenceRule rule = namespace.sequenceAt(namespace.templateVersion());
-    String series = RuleWarnings.longestSeries(rule);
+    String series = ownSeries.isEmpty() ? RuleWarnings.longestSeries(rule) : ownSeries;
     long epoch = view.cluster().epoch();
     long end = Math.max(mark, rule.bounded(series, epoch).max());
     long wanted = Math.min(end, SequenceRule.VALUE_MAX / GROWTH) * GROWTH;

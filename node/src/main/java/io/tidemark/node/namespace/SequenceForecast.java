@@ -4,7 +4,6 @@ import static java.util.Objects.requireNonNullElse;
 
 import io.tidemark.core.command.Outcome;
 import io.tidemark.core.line.DetailRules;
-import io.tidemark.core.line.LineCommand;
 import io.tidemark.core.line.LineKey;
 import io.tidemark.core.line.LineRecord;
 import io.tidemark.core.line.Lines;
@@ -25,7 +24,6 @@ import io.tidemark.core.value.PeriodLabel;
 import io.tidemark.node.issue.period.PeriodCalendar;
 import io.tidemark.node.issue.period.PeriodSpan;
 import io.tidemark.node.issue.support.SequencePrinting;
-import io.tidemark.node.namespace.NamespaceService.LineStatus;
 import io.tidemark.node.namespace.NamespaceService.Listed;
 import io.tidemark.node.namespace.NamespaceService.Preview;
 import io.tidemark.node.service.DocumentDate;
@@ -41,14 +39,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
-import java.util.OptionalLong;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.function.Function;
 import java.util.function.LongFunction;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
-/** Reports the status of sequences, forecasts when they run out, and previews their next IDs. */
-public final class SequenceForecast {
+/** Reports the status of sequences, and previews their next IDs. */
+final class SequenceForecast {
 
   private static final String EXAMPLE_SERIES = "EXAMPLE";
   private static final String SHORT_EXAMPLE_SERIES = "A";
@@ -57,7 +55,7 @@ public final class SequenceForecast {
   private final InstantSource wall;
 
   /** Creates an instance that formats previews with the given printing. */
-  public SequenceForecast(SequencePrinting printing, InstantSource wall) {
+  SequenceForecast(SequencePrinting printing, InstantSource wall) {
     this.printing = printing;
     this.wall = wall;
   }
@@ -79,66 +77,32 @@ public final class SequenceForecast {
         List.of(fault));
   }
 
-  /** Returns a namespace with the status of its current period's line. */
-  public Listed listed(View view, NamespaceRecord namespace) {
-    return listed(view, namespace, Double.POSITIVE_INFINITY);
-  }
-
   /**
-   * Like {@link #listed(View, NamespaceRecord)}, but measures the demand, which takes further
-   * reads, only if less than this share of the line is left. Other lines appear idle.
+   * Returns namespaces, each with the status of its current line and its nearest end.
+   *
+   * @param series returns the series to consider, for a namespace in which each has its own lines
    */
-  public Listed listed(View view, NamespaceRecord namespace, double measuredBelowShare) {
-    return listed(view, new ImportEvents(view), namespace, measuredBelowShare);
-  }
-
-  /** Returns the namespaces of a page, each with the status of its line. */
-  List<Listed> listed(View view, List<NamespaceRecord> namespaces) {
-    ImportEvents imports = new ImportEvents(view);
+  List<Listed> listed(
+      View view, List<NamespaceRecord> namespaces, Function<NamespaceKey, List<String>> series) {
+    LineForecast forecast = new LineForecast(view, wall, true);
     return namespaces.stream()
-        .map(each -> listed(view, imports, each, Double.POSITIVE_INFINITY))
+        .map(each -> listed(view, each, forecast.of(each, series.apply(each.key()))))
         .toList();
   }
 
-  private Listed listed(
-      View view, ImportEvents imports, NamespaceRecord namespace, double measuredBelowShare) {
-    boolean held = RestoreHistory.isHeld(view, namespace);
-    SequenceRule rule = namespace.rule().sequence();
-    Optional<PendingRetention> pending = PendingRetention.of(view, namespace);
-    if (rule == null || rule.hasSeriesLines()) {
-      return new Listed(namespace, OptionalLong.empty(), Optional.empty(), held, pending);
-    }
-    Optional<PeriodSpan> span = present(view, rule);
-    if (span.isEmpty()) {
-      return new Listed(namespace, OptionalLong.empty(), Optional.empty(), held, pending);
-    }
-    LineKey key = key(namespace, span.get().label());
-    LineRecord line = view.table(LineRecord.TABLE).get(key);
-    long mark =
-        line == null
-            ? Lines.firstValue(view, namespace, key.label(), span.get().proposed())
-            : line.highWaterMark();
-    SequenceRule bounded = rule.bounded(RuleWarnings.longestSeries(rule), view.cluster().epoch());
-    long left = bounded.remainingFrom(mark);
-    long all = Math.max(1, bounded.remainingFrom(rule.start()));
-    LineDemand demand =
-        new LineDemand(
-            view,
-            imports,
-            namespace,
-            rule,
-            key,
-            (double) left / all < measuredBelowShare ? line : null);
-    LineStatus status =
-        new LineStatus(
-            Optional.ofNullable(span.get().period()).map(Period::label),
-            left,
-            all,
-            demand
-                .exhausted(left)
-                .filter(end -> end.toEpochMilli() < span.get().window().endMillis()),
-            demand.perSecond());
-    return new Listed(namespace, OptionalLong.of(mark), Optional.of(status), held, pending);
+  private static Listed listed(View view, NamespaceRecord namespace, List<Outlook> outlooks) {
+    Optional<Outlook.Line> current =
+        outlooks.stream()
+            .flatMap(outlook -> outlook.line().stream())
+            .filter(line -> line.current() && line.series().isEmpty())
+            .findFirst();
+    return new Listed(
+        namespace,
+        current.stream().mapToLong(Outlook.Line::mark).findFirst(),
+        current.map(Outlook.Line::status),
+        RestoreHistory.isHeld(view, namespace),
+        PendingRetention.of(view, namespace),
+        outlooks.stream().min(Outlook.NEAREST_FIRST));
   }
 
   /**
@@ -211,7 +175,7 @@ public final class SequenceForecast {
     }
     PeriodCalendar calendar = PeriodCalendar.require(name, sequence);
     DocumentDate date = request.date();
-    long now = nowMillis(view);
+    long now = LineForecast.nowMillis(view, wall);
     LocalDateTime local =
         date == null
             ? LocalDateTime.ofInstant(
@@ -335,13 +299,7 @@ public final class SequenceForecast {
   }
 
   private Optional<PeriodSpan> present(View view, SequenceRule rule) {
-    return PeriodCalendar.of(rule).map(calendar -> calendar.at(nowMillis(view)));
-  }
-
-  private long nowMillis(View view) {
-    long replicated = view.cluster().replicatedTimeMillis();
-    long latest = replicated + LineCommand.PERIOD_AHEAD_MILLIS_MAX;
-    return replicated == 0 ? wall.millis() : Math.clamp(wall.millis(), replicated, latest);
+    return PeriodCalendar.of(rule).map(calendar -> calendar.at(LineForecast.nowMillis(view, wall)));
   }
 
   private static ProblemException withoutSecret(NamespaceName name) {

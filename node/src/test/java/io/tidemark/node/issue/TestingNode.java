@@ -49,6 +49,7 @@ import io.tidemark.node.log.TestCommands;
 import io.tidemark.node.log.TestingClock;
 import io.tidemark.node.log.TestingTicker;
 import io.tidemark.node.log.counter.TestCounters;
+import io.tidemark.node.namespace.NamespaceWatch;
 import io.tidemark.node.service.request.LoadControl;
 import io.tidemark.node.service.request.Problem;
 import io.tidemark.node.service.request.ProblemException;
@@ -204,6 +205,15 @@ public final class TestingNode {
   /** Another node of the same cluster, with clocks of its own. */
   public TestingNode sibling(String name) {
     return new TestingNode(name, log.sharing(), ticker, new TestingClock());
+  }
+
+  /** Tells a watch of the commands that are applied from now on. */
+  public void reportMovesTo(NamespaceWatch watch) {
+    log.onApplied((entry, replies) -> {
+      for (int i = 0; i < replies.size(); i++) {
+        watch.moves().applied(entry.envelopes().get(i), replies.get(i).outcome());
+      }
+    });
   }
 
   /** Proposes a command and expects a decision within the call. */

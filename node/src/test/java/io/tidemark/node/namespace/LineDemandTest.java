@@ -101,7 +101,12 @@ final class LineDemandTest {
 
   private LineStatus status() {
     NamespaceRecord namespace = Objects.requireNonNull(node.live(TestingNode.key("invoices")));
-    return node.log.store().read(view -> forecast.listed(view, namespace)).line().orElseThrow();
+    return node.log
+        .store()
+        .read(view -> forecast.listed(view, List.of(namespace), _ -> List.of()))
+        .getFirst()
+        .line()
+        .orElseThrow();
   }
 
   /** Returns the rate that the forecast implies. */

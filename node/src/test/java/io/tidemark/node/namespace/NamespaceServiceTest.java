@@ -104,7 +104,8 @@ final class NamespaceServiceTest {
         scans,
         node.limits,
         node.clock,
-        node.context.printing());
+        node.context.printing(),
+        new NamespaceWatch(node.log.store()::read, scans, node.clock, node.ticker));
   }
 
   private static <T> T run(Supplier<T> call) {

@@ -3,7 +3,6 @@ package io.tidemark.node.operate;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 
-import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.tidemark.access.AccessKeyId;
 import io.tidemark.access.ApiKeyText;
 import io.tidemark.access.Grant;
@@ -34,11 +33,10 @@ import io.tidemark.node.config.NodeLimits;
 import io.tidemark.node.issue.TestingNode;
 import io.tidemark.node.log.Proposal;
 import io.tidemark.node.log.TestCommands;
-import io.tidemark.node.namespace.SequenceForecast;
-import io.tidemark.node.operate.StateReport.Cause;
+import io.tidemark.node.namespace.NamespaceWatch;
+import io.tidemark.node.namespace.Risk.Cause;
 import io.tidemark.node.operate.TenantReport.Quota;
 import io.tidemark.node.operate.TenantReport.QuotaUse;
-import io.tidemark.node.operate.meter.NamespaceMeters;
 import io.tidemark.node.service.request.JobThread;
 import io.tidemark.node.service.request.LoadControl;
 import io.tidemark.node.service.request.RequestContext;
@@ -54,13 +52,14 @@ final class StateSurveyTest {
 
   @AutoClose private final JobThread scans = new LoadControl(NodeLimits.DEFAULT, () -> 0).scans();
   private final TestingNode node = new TestingNode();
+  private final NamespaceWatch watch =
+      new NamespaceWatch(node.log.store()::read, scans, node.clock, node.ticker);
   private final StateSurvey survey =
-      new StateSurvey(
-          node.log.store()::read,
-          scans,
-          new SequenceForecast(node.context.printing(), node.clock),
-          node.clock,
-          node.ticker);
+      new StateSurvey(node.log.store()::read, scans, watch, node.ticker);
+
+  StateSurveyTest() {
+    node.reportMovesTo(watch);
+  }
 
   private void sequence(String name, long mark) {
     node.put(name, SequenceRule.plain(SequenceMode.RANGE, 1, 1, 100, new RangeSize(1, 1)));
@@ -77,7 +76,7 @@ final class StateSurveyTest {
   }
 
   @Test
-  void findsSequencesNearTheirEndAmongManyAndReusesTheScan() {
+  void findsSequencesNearTheirEndAmongManyTheMostUrgentFirst() {
     sequence("a-few", 95);
     sequence("b-plenty", 60);
     for (int i = 0; i < 1_100; i++) {
@@ -98,15 +97,6 @@ final class StateSurveyTest {
                 TimeWindow.EMPTY,
                 false,
                 DocumentDetails.NONE)));
-    assertEquals(1, risks().size());
-
-    SimpleMeterRegistry registry = new SimpleMeterRegistry();
-    new NamespaceMeters(registry, survey::risks, node.ticker).poll(Runnable::run);
-    String blocked = "tidemark.namespaces.blocked";
-    assertEquals(1, registry.get(blocked).tag("cause", "exhausted").gauge().value());
-    assertEquals(0, registry.get(blocked).tag("cause", "held").gauge().value());
-
-    node.ticker.advanceMillis(10_000);
     assertEquals(List.of("z-none " + Cause.EXHAUSTED, "a-few " + Cause.FEW_VALUES), risks());
   }
 
@@ -155,7 +145,6 @@ final class StateSurveyTest {
     assertEquals(List.of("payments " + Cause.RETENTION_SHORTENS), risks());
 
     node.put("payments", rule);
-    node.ticker.advanceMillis(10_000);
     assertEquals(List.of(), risks());
   }
 

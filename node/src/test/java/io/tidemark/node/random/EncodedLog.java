@@ -18,12 +18,14 @@ import io.tidemark.encoding.ReplyEncoding;
 import io.tidemark.node.log.ReplicatedLog;
 import io.tidemark.node.log.StateReader;
 import io.tidemark.node.log.Submission;
+import io.tidemark.node.namespace.NamespaceMoves;
 import io.tidemark.store.HybridStore;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
@@ -43,6 +45,7 @@ final class EncodedLog implements ReplicatedLog, StateReader, FaultHandler {
   private final BiConsumer<Envelope, Outcome> applied;
   private final Queue<Thread> submitters = new ConcurrentLinkedQueue<>();
   private final AtomicReference<@Nullable Runnable> beforeNext = new AtomicReference<>();
+  private final Map<NodeName, NamespaceMoves> moves = new ConcurrentHashMap<>();
   private volatile @Nullable Throwable halt;
   private LogPosition position = new LogPosition(1, 1);
 
@@ -55,6 +58,11 @@ final class EncodedLog implements ReplicatedLog, StateReader, FaultHandler {
     this.applied = applied;
     Membership members = Membership.of(Set.of(VOTER), Set.of(LISTENER), Map.of());
     store.writeOnly(tables -> ReplicatedState.changeMembers(tables, position, members));
+  }
+
+  /** Tells the current process of a node of every command. */
+  void reportMovesTo(NodeName node, NamespaceMoves collector) {
+    moves.put(node, collector);
   }
 
   Store store() {
@@ -115,6 +123,9 @@ final class EncodedLog implements ReplicatedLog, StateReader, FaultHandler {
     }
     for (int i = 0; i < replies.size(); i++) {
       applied.accept(entry.envelopes().get(i), replies.get(i).outcome());
+      for (NamespaceMoves each : moves.values()) {
+        each.applied(entry.envelopes().get(i), replies.get(i).outcome());
+      }
     }
     return new Submission.Committed(at, ReplyEncoding.decode(ReplyEncoding.encode(replies)));
   }

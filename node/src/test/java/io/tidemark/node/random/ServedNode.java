@@ -53,7 +53,7 @@ import io.tidemark.node.log.StateReader;
 import io.tidemark.node.log.TenantShares;
 import io.tidemark.node.log.counter.TestCounters;
 import io.tidemark.node.namespace.NamespaceService;
-import io.tidemark.node.namespace.SequenceForecast;
+import io.tidemark.node.namespace.NamespaceWatch;
 import io.tidemark.node.namespace.decode.DecodingService;
 import io.tidemark.node.namespace.mark.LeaderRanges;
 import io.tidemark.node.namespace.mark.MarkService;
@@ -174,7 +174,10 @@ final class ServedNode {
     issuing = new IssuingService(new LoadControl(LIMITS, () -> 0), leader, log);
     issuing.open(generators);
 
-    namespaces = new NamespaceService(commands, peers, state, on.scans(), LIMITS, clock, printing);
+    NamespaceWatch watch = new NamespaceWatch(log, on.scans(), clock, ticker);
+    log.reportMovesTo(name, watch.moves());
+    namespaces =
+        new NamespaceService(commands, peers, state, on.scans(), LIMITS, clock, printing, watch);
     marks =
         new MarkService(
             commands,
@@ -200,7 +203,7 @@ final class ServedNode {
     events = new EventService(commands, state, (_, _, _) -> "", printing, ticker);
     search = new SearchService(state, on.scans(), decoding, printing);
     limits = new LimitService(commands, state);
-    survey = new StateSurvey(log, on.scans(), new SequenceForecast(printing, clock), clock, ticker);
+    survey = new StateSurvey(log, on.scans(), watch, ticker);
 
     Supplier<@Nullable Problem> confirm = () -> read.confirm(leader.deadlineNanos());
     authorizer =

@@ -58,6 +58,7 @@ import tools.jackson.databind.node.ObjectNode;
  * @param changedAt when the rule last changed, or when the namespace was deleted
  * @param mark present in the response to a read
  * @param usage present in the response to a read of a sequence
+ * @param nearestEnd present in the response to a read, if the namespace can run out of IDs
  * @param inForceOn members and issuers that have applied the change
  * @param stillHolding members and issuers that may still use the previous state
  * @param warnings risks of the stored rule, each with a remedy; only in the response to a change
@@ -86,6 +87,7 @@ public record Namespace(
     @Nullable Instant changedAt,
     @JsonUnwrapped @Nullable CurrentMark mark,
     @JsonUnwrapped @Nullable SequenceUsage usage,
+    @JsonInclude(NON_NULL) @Nullable NearestEnd nearestEnd,
     @JsonInclude(NON_NULL) @Nullable List<String> inForceOn,
     @JsonInclude(NON_NULL) @Nullable List<HoldingNode> stillHolding,
     @JsonInclude(NON_NULL) @Nullable List<String> warnings,
@@ -205,7 +207,7 @@ public record Namespace(
    * Converts a stored namespace. PATCH merges into the result, so it has every field of the rule.
    */
   public static Namespace of(NamespaceRecord stored) {
-    return create(stored, null, null, Optional.empty(), null, false);
+    return create(stored, null, null, null, Optional.empty(), null, false);
   }
 
   /** Converts the result of a read. */
@@ -215,6 +217,7 @@ public record Namespace(
         listed.namespace(),
         new CurrentMark(mark.isPresent() ? mark.getAsLong() : null, listed.held() ? true : null),
         listed.line().orElse(null),
+        listed.nearestEnd().map(NearestEnd::of).orElse(null),
         listed.pendingRetention(),
         null,
         false);
@@ -223,7 +226,7 @@ public record Namespace(
   /** Converts the result of a change. */
   public static Namespace of(Change change, boolean dryRun) {
     return create(
-        change.namespace(), null, null, change.effects().pendingRetention(), change, dryRun);
+        change.namespace(), null, null, null, change.effects().pendingRetention(), change, dryRun);
   }
 
   private static List<HoldingNode> holdingNodes(Change change) {
@@ -269,6 +272,7 @@ public record Namespace(
       NamespaceRecord stored,
       @Nullable CurrentMark mark,
       @Nullable LineStatus line,
+      @Nullable NearestEnd nearestEnd,
       Optional<PendingRetention> pending,
       @Nullable Change change,
       boolean dryRun) {
@@ -295,6 +299,7 @@ public record Namespace(
         stored.changedMillis() > 0 ? Instant.ofEpochMilli(stored.changedMillis()) : null,
         mark,
         line == null ? null : SequenceUsage.of(line),
+        nearestEnd,
         change == null ? null : change.inForceOn().stream().map(NodeName::value).toList(),
         change == null ? null : holdingNodes(change),
         change == null || change.warnings().isEmpty() ? null : change.warnings(),

@@ -48,6 +48,7 @@ import io.tidemark.node.namespace.NamespaceService.Listed;
 import io.tidemark.node.namespace.Safeguard;
 import io.tidemark.node.service.DocumentDate;
 import io.tidemark.node.service.request.Problem.Code;
+import io.tidemark.node.service.request.ProblemException;
 import jakarta.validation.constraints.Max;
 import jakarta.validation.constraints.Min;
 import java.util.Objects;
@@ -81,6 +82,8 @@ final class NamespacesResource {
    * @param consistency the read consistency; {@code local} reads this node's applied state
    * @param search list only the namespaces whose name contains this text, ignoring case
    * @param deleted whether to list the deleted namespaces instead, with their last rules
+   * @param ending list only those that are low on IDs or have a forecast, nearest end first, on a
+   *     single page
    */
   @Get
   @Cost(Cost.Size.LARGE)
@@ -92,16 +95,17 @@ final class NamespacesResource {
       @QueryValue("page_token") @Nullable String pageToken,
       @QueryValue(defaultValue = "linearizable") Consistency consistency,
       @QueryValue @Nullable String search,
-      @QueryValue(defaultValue = "false") boolean deleted) {
+      @QueryValue(defaultValue = "false") boolean deleted,
+      @QueryValue(defaultValue = "false") boolean ending) {
+    if (ending && pageToken != null) {
+      throw ProblemException.invalidPageToken(pageToken);
+    }
+    String part = Objects.requireNonNullElse(search, "");
     NamespaceService.Page page =
-        namespaces()
-            .list(
-                exchange.context(),
-                limit,
-                Optional.ofNullable(pageToken),
-                consistency,
-                Objects.requireNonNullElse(search, ""),
-                deleted);
+        ending && !deleted
+            ? namespaces().listEnding(exchange.context(), limit, consistency, part)
+            : namespaces()
+                .list(exchange.context(), limit, Optional.ofNullable(pageToken), consistency, part, deleted);
     return new NamespacePage(
         page.namespaces().stream().map(Namespace::of).toList(), page.nextPageToken().orElse(null));
   }

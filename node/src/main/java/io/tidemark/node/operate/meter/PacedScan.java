@@ -1,8 +1,8 @@
 package io.tidemark.node.operate.meter;
 
 import io.tidemark.clock.Ticker;
+import java.time.Duration;
 import java.util.concurrent.Executor;
-import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -13,15 +13,15 @@ final class PacedScan {
   /** Scans take at most 1% of a core, unless the pause would exceed its maximum. */
   private static final int PAUSE_PER_SCAN_TIME = 100;
 
-  private static final long PAUSE_NANOS_MAX = TimeUnit.MINUTES.toNanos(5);
-
   private final String subject;
   private final Runnable scan;
   private final Ticker ticker;
+  private final long pauseNanosMax;
   private volatile boolean scanning;
   private volatile long nextScanNanos;
 
-  PacedScan(String subject, Runnable scan, Ticker ticker) {
+  PacedScan(String subject, Runnable scan, Ticker ticker, Duration pauseMax) {
+    this.pauseNanosMax = pauseMax.toNanos();
     this.subject = subject;
     this.scan = scan;
     this.ticker = ticker;
@@ -44,7 +44,7 @@ final class PacedScan {
       LOG.warn("could not read {}; their metrics stay as they were", subject, e);
     } finally {
       long ended = ticker.nanos();
-      nextScanNanos = ended + Math.min((ended - begun) * PAUSE_PER_SCAN_TIME, PAUSE_NANOS_MAX);
+      nextScanNanos = ended + Math.min((ended - begun) * PAUSE_PER_SCAN_TIME, pauseNanosMax);
       scanning = false;
     }
   }

@@ -7,6 +7,7 @@ import io.tidemark.clock.Ticker;
 import io.tidemark.node.operate.TenantReport;
 import io.tidemark.node.operate.TenantReport.KeyExpiry;
 import io.tidemark.node.operate.TenantReport.QuotaUse;
+import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
@@ -55,7 +56,10 @@ public final class TenantMeters {
             key -> (key.end().toEpochMilli() - wall.millis()) / 1e3);
     this.scans =
         new PacedScan(
-            "the tenants' quotas and keys", () -> scan.get().ifPresent(this::show), ticker);
+            "the tenants' quotas and keys",
+            () -> scan.get().ifPresent(this::show),
+            ticker,
+            Duration.ofMinutes(5));
   }
 
   private static MultiGauge gauge(MeterRegistry registry, String name, String description) {

@@ -24,7 +24,6 @@ import io.tidemark.core.value.NamespaceName;
 import io.tidemark.core.value.NodeName;
 import io.tidemark.core.value.TenantId;
 import io.tidemark.node.cluster.peer.FakePeers;
-import io.tidemark.node.config.NodeLimits;
 import io.tidemark.node.issue.IdGenerators;
 import io.tidemark.node.issue.TestingNode;
 import io.tidemark.node.issue.support.IdGenerator;
@@ -35,13 +34,13 @@ import io.tidemark.node.namespace.NamespaceService.Consistency;
 import io.tidemark.node.namespace.NamespaceService.LineStatus;
 import io.tidemark.node.namespace.NamespaceService.Listed;
 import io.tidemark.node.namespace.NamespaceService.Preview;
+import io.tidemark.node.namespace.NamespaceWatch;
 import io.tidemark.node.namespace.decode.Reading.Printed;
 import io.tidemark.node.namespace.mark.MarkService.Raise;
 import io.tidemark.node.namespace.mark.MarkService.Raised;
 import io.tidemark.node.namespace.mark.TestingMarks;
 import io.tidemark.node.service.request.Caller;
 import io.tidemark.node.service.request.IdQuota;
-import io.tidemark.node.service.request.LoadControl;
 import io.tidemark.node.service.request.Problem;
 import io.tidemark.node.service.request.RequestContext;
 import io.tidemark.period.Period;
@@ -73,10 +72,11 @@ class TemplateDecodingTest {
           new ClientCommands(node.proposer, node.leaderTracker),
           new FakePeers(),
           node.state,
-          new LoadControl(NodeLimits.DEFAULT, () -> 0).scans(),
+          node.load.scans(),
           node.limits,
           node.clock,
-          node.context.printing());
+          node.context.printing(),
+          new NamespaceWatch(node.log.store()::read, node.load.scans(), node.clock, node.ticker));
 
   private List<String> issued(int count) {
     IdGenerator generator = generators.ofNamespace(key("orders"));
