@@ -4,6 +4,7 @@ rule_files: [alerts.yaml]
 evaluation_interval: 15s
 
 tests:
+
   - name: a healthy cluster at work is quiet
     interval: 15s
     input_series:
@@ -19,12 +20,6 @@ tests:
       - {series: 'tidemark_raft_voters{job="tidemark", node="n1"}', values: '3x120'}
       - {series: 'tidemark_raft_voters{job="tidemark", node="n2"}', values: '3x120'}
       - {series: 'tidemark_raft_voters{job="tidemark", node="n3"}', values: '3x120'}
-      - {series: 'tidemark_raft_commit_index{job="tidemark", node="n1"}', values: '1000+500x120'}
-      - {series: 'tidemark_raft_commit_index{job="tidemark", node="n2"}', values: '1000+500x120'}
-      - {series: 'tidemark_raft_commit_index{job="tidemark", node="n3"}', values: '1000+500x120'}
-      - {series: 'tidemark_raft_applied_index{job="tidemark", node="n1"}', values: '990+500x120'}
-      - {series: 'tidemark_raft_applied_index{job="tidemark", node="n2"}', values: '990+500x120'}
-      - {series: 'tidemark_raft_applied_index{job="tidemark", node="n3"}', values: '990+500x120'}
       - {series: 'tidemark_refill_seconds{job="tidemark", node="n1", kind="uuid7", outcome="granted", quantile="0.99"}', values: '0.02x120'}
       - {series: 'tidemark_refill_seconds{job="tidemark", node="n2", kind="uuid7", outcome="granted", quantile="0.99"}', values: '0.02x120'}
       - {series: 'tidemark_refill_seconds{job="tidemark", node="n3", kind="uuid7", outcome="granted", quantile="0.99"}', values: '0.02x120'}
@@ -37,12 +32,6 @@ tests:
       - {series: 'tidemark_issued_total{job="tidemark", node="n1", kind="uuid7"}', values: '0+1000x120'}
       - {series: 'tidemark_issued_total{job="tidemark", node="n2", kind="uuid7"}', values: '0+1000x120'}
       - {series: 'tidemark_issued_total{job="tidemark", node="n3", kind="uuid7"}', values: '0+1000x120'}
-      - {series: 'tidemark_sequence_exhaustion_seconds{job="tidemark", node="n1"}', values: '1000000000000x120'}
-      - {series: 'tidemark_sequence_exhaustion_seconds{job="tidemark", node="n2"}', values: '1000000000000x120'}
-      - {series: 'tidemark_sequence_exhaustion_seconds{job="tidemark", node="n3"}', values: '1000000000000x120'}
-      - {series: 'tidemark_layout_exhaustion_seconds{job="tidemark", node="n1"}', values: '2000000000x120'}
-      - {series: 'tidemark_layout_exhaustion_seconds{job="tidemark", node="n2"}', values: '2000000000x120'}
-      - {series: 'tidemark_layout_exhaustion_seconds{job="tidemark", node="n3"}', values: '2000000000x120'}
       - {series: 'tidemark_clock_refusals_total{job="tidemark", node="n1", kind="uuid7"}', values: '0 0 2x118'}
       - {series: 'tidemark_clock_refusals_total{job="tidemark", node="n2", kind="uuid7"}', values: '0 0 2x118'}
       - {series: 'tidemark_clock_refusals_total{job="tidemark", node="n3", kind="uuid7"}', values: '0 0 2x118'}
@@ -52,27 +41,6 @@ tests:
       - {series: 'tidemark_backup_age_seconds{job="tidemark", node="n1"}', values: '1000+15x120'}
       - {series: 'tidemark_backup_age_seconds{job="tidemark", node="n2"}', values: '1000+15x120'}
       - {series: 'tidemark_backup_age_seconds{job="tidemark", node="n3"}', values: '1000+15x120'}
-      - {series: 'tidemark_disk_usable_bytes{job="tidemark", node="n1"}', values: '60000000000x120'}
-      - {series: 'tidemark_disk_usable_bytes{job="tidemark", node="n2"}', values: '60000000000x120'}
-      - {series: 'tidemark_disk_usable_bytes{job="tidemark", node="n3"}', values: '60000000000x120'}
-      - {series: 'tidemark_disk_total_bytes{job="tidemark", node="n1"}', values: '100000000000x120'}
-      - {series: 'tidemark_disk_total_bytes{job="tidemark", node="n2"}', values: '100000000000x120'}
-      - {series: 'tidemark_disk_total_bytes{job="tidemark", node="n3"}', values: '100000000000x120'}
-      - {series: 'tidemark_map_used_bytes{job="tidemark", node="n1"}', values: '1000000x120'}
-      - {series: 'tidemark_map_used_bytes{job="tidemark", node="n2"}', values: '1000000x120'}
-      - {series: 'tidemark_map_used_bytes{job="tidemark", node="n3"}', values: '1000000x120'}
-      - {series: 'tidemark_map_max_bytes{job="tidemark", node="n1"}', values: '200000000000x120'}
-      - {series: 'tidemark_map_max_bytes{job="tidemark", node="n2"}', values: '200000000000x120'}
-      - {series: 'tidemark_map_max_bytes{job="tidemark", node="n3"}', values: '200000000000x120'}
-      - {series: 'tidemark_state_rows{job="tidemark", node="n1"}', values: '5x120'}
-      - {series: 'tidemark_state_rows{job="tidemark", node="n2"}', values: '5x120'}
-      - {series: 'tidemark_state_rows{job="tidemark", node="n3"}', values: '5x120'}
-      - {series: 'tidemark_state_rows_max{job="tidemark", node="n1"}', values: '10000000x120'}
-      - {series: 'tidemark_state_rows_max{job="tidemark", node="n2"}', values: '10000000x120'}
-      - {series: 'tidemark_state_rows_max{job="tidemark", node="n3"}', values: '10000000x120'}
-      - {series: 'tidemark_draining{job="tidemark", node="n1"}', values: '0x120'}
-      - {series: 'tidemark_draining{job="tidemark", node="n2"}', values: '0x120'}
-      - {series: 'tidemark_draining{job="tidemark", node="n3"}', values: '0x120'}
     promql_expr_test:
       - {expr: 'ALERTS', eval_time: 5m, exp_samples: []}
       - {expr: 'ALERTS{alertstate="firing"}', eval_time: 30m, exp_samples: []}
@@ -158,52 +126,6 @@ tests:
         eval_time: 8m
         exp_samples: [{labels: 'ALERTS{alertname="TidemarkVoterMissing", alertstate="firing", severity="warning"}', value: 1}]
 
-  - name: a rejoin that is left unfinished for 20 minutes
-    interval: 1m
-    input_series:
-      - {series: 'tidemark_raft_voters{job="tidemark", node="n1"}', values: '3 2x20 3x5'}
-    promql_expr_test:
-      - {expr: 'ALERTS{alertname="TidemarkTwoVoters", alertstate="firing"}', eval_time: 15m, exp_samples: []}
-      - expr: 'ALERTS{alertname="TidemarkTwoVoters"}'
-        eval_time: 17m
-        exp_samples: [{labels: 'ALERTS{alertname="TidemarkTwoVoters", alertstate="firing", severity="warning"}', value: 1}]
-      - {expr: 'ALERTS{alertname="TidemarkTwoVoters"}', eval_time: 24m, exp_samples: []}
-
-  - name: a member that applies nothing
-    interval: 15s
-    input_series:
-      - {series: 'tidemark_raft_leader_known{job="tidemark", node="n1"}', values: '1x300'}
-      - {series: 'tidemark_raft_leader_known{job="tidemark", node="n2"}', values: '1x300'}
-      - {series: 'tidemark_raft_leader_known{job="tidemark", node="n3"}', values: '1x300'}
-      - {series: 'tidemark_raft_applied_index{job="tidemark", node="n1"}', values: '990+500x120'}
-      - {series: 'tidemark_raft_applied_index{job="tidemark", node="n2"}', values: '990+500x8 4990x112'}
-      - {series: 'tidemark_raft_applied_index{job="tidemark", node="n3"}', values: '990+500x120'}
-      - {series: 'tidemark_raft_commit_index{job="tidemark", node="n1"}', values: '1000+500x120'}
-      - {series: 'tidemark_raft_commit_index{job="tidemark", node="n2"}', values: '1000+500x120'}
-      - {series: 'tidemark_raft_commit_index{job="tidemark", node="n3"}', values: '1000+500x120'}
-    promql_expr_test:
-      - {expr: 'ALERTS{alertstate="firing"}', eval_time: 3m15s, exp_samples: []}
-      - expr: 'ALERTS{alertstate="firing"}'
-        eval_time: 5m
-        exp_samples: [{labels: 'ALERTS{alertname="TidemarkLag", alertstate="firing", job="tidemark", node="n2", severity="warning"}', value: 1}]
-
-  - name: a busy cluster whose nodes are scraped one after the other is quiet
-    interval: 15s
-    input_series:
-      - {series: 'tidemark_raft_leader_known{job="tidemark", node="n1"}', values: '1x300'}
-      - {series: 'tidemark_raft_leader_known{job="tidemark", node="n2"}', values: '1x300'}
-      - {series: 'tidemark_raft_leader_known{job="tidemark", node="n3"}', values: '1x300'}
-      # 2,000 entries a second; n2 is scraped 5 s before n1, and n3 10 s before.
-      - {series: 'tidemark_raft_commit_index{job="tidemark", node="n1"}', values: '100000+30000x120'}
-      - {series: 'tidemark_raft_commit_index{job="tidemark", node="n2"}', values: '90000+30000x120'}
-      - {series: 'tidemark_raft_commit_index{job="tidemark", node="n3"}', values: '80000+30000x120'}
-      - {series: 'tidemark_raft_applied_index{job="tidemark", node="n1"}', values: '99990+30000x120'}
-      - {series: 'tidemark_raft_applied_index{job="tidemark", node="n2"}', values: '89990+30000x120'}
-      - {series: 'tidemark_raft_applied_index{job="tidemark", node="n3"}', values: '79990+30000x120'}
-    promql_expr_test:
-      - {expr: 'ALERTS', eval_time: 3m, exp_samples: []}
-      - {expr: 'ALERTS', eval_time: 20m, exp_samples: []}
-
   - name: refills that take long
     interval: 15s
     input_series:
@@ -252,60 +174,6 @@ tests:
         eval_time: 4m
         exp_samples: [{labels: 'ALERTS{alertname="TidemarkBufferLow", alertstate="firing", job="tidemark", node="n2", severity="warning"}', value: 1}]
 
-  - name: a sequence that ends within a week
-    interval: 15s
-    input_series:
-      - {series: 'tidemark_raft_leader_known{job="tidemark", node="n1"}', values: '1x300'}
-      - {series: 'tidemark_raft_leader_known{job="tidemark", node="n2"}', values: '1x300'}
-      - {series: 'tidemark_raft_leader_known{job="tidemark", node="n3"}', values: '1x300'}
-      - {series: 'tidemark_sequence_exhaustion_seconds{job="tidemark", node="n1"}', values: '1000000000000x120'}
-      - {series: 'tidemark_sequence_exhaustion_seconds{job="tidemark", node="n2"}', values: '1000000000000x8 86400x112'}
-      - {series: 'tidemark_sequence_exhaustion_seconds{job="tidemark", node="n3"}', values: '1000000000000x120'}
-    promql_expr_test:
-      - {expr: 'ALERTS{alertstate="firing"}', eval_time: 7m, exp_samples: []}
-      - expr: 'ALERTS{alertstate="firing"}'
-        eval_time: 8m
-        exp_samples: [{labels: 'ALERTS{alertname="TidemarkSequenceEndsSoon", alertstate="firing", job="tidemark", node="n2", severity="warning"}', value: 1}]
-
-  - name: an exhausted sequence
-    interval: 15s
-    input_series:
-      - {series: 'tidemark_raft_leader_known{job="tidemark", node="n1"}', values: '1x30'}
-      - {series: 'tidemark_namespaces_blocked{job="tidemark", node="n1", cause="held"}', values: '0x30'}
-      - {series: 'tidemark_namespaces_blocked{job="tidemark", node="n1", cause="exhausted"}', values: '0x4 1x25'}
-    promql_expr_test:
-      - {expr: 'ALERTS{alertstate="firing"}', eval_time: 2m, exp_samples: []}
-      - expr: 'ALERTS{alertstate="firing"}'
-        eval_time: 3m
-        exp_samples: [{labels: 'ALERTS{alertname="TidemarkNamespaceBlocked", cause="exhausted", alertstate="firing", severity="critical"}', value: 1}]
-
-  - name: a suspected rollback, across a change of leader
-    interval: 15s
-    input_series:
-      - {series: 'tidemark_raft_leader_known{job="tidemark", node="n1"}', values: '1x30'}
-      - {series: 'tidemark_rollback_suspected{job="tidemark", node="n1"}', values: '0x4 1x3 0x20'}
-      - {series: 'tidemark_rollback_suspected{job="tidemark", node="n2"}', values: '0x10 1x19'}
-    promql_expr_test:
-      - {expr: 'ALERTS{alertstate="firing"}', eval_time: 3m, exp_samples: []}
-      - expr: 'ALERTS{alertstate="firing"}'
-        eval_time: 4m
-        exp_samples: [{labels: 'ALERTS{alertname="TidemarkRollbackSuspected", alertstate="firing", severity="critical"}', value: 1}]
-
-  - name: a layout that ends within a year
-    interval: 15s
-    input_series:
-      - {series: 'tidemark_raft_leader_known{job="tidemark", node="n1"}', values: '1x300'}
-      - {series: 'tidemark_raft_leader_known{job="tidemark", node="n2"}', values: '1x300'}
-      - {series: 'tidemark_raft_leader_known{job="tidemark", node="n3"}', values: '1x300'}
-      - {series: 'tidemark_layout_exhaustion_seconds{job="tidemark", node="n1"}', values: '2000000000x120'}
-      - {series: 'tidemark_layout_exhaustion_seconds{job="tidemark", node="n2"}', values: '2000000000x8 8640000x112'}
-      - {series: 'tidemark_layout_exhaustion_seconds{job="tidemark", node="n3"}', values: '2000000000x120'}
-    promql_expr_test:
-      - {expr: 'ALERTS{alertstate="firing"}', eval_time: 7m, exp_samples: []}
-      - expr: 'ALERTS{alertstate="firing"}'
-        eval_time: 8m
-        exp_samples: [{labels: 'ALERTS{alertname="TidemarkLayoutEndsSoon", alertstate="firing", job="tidemark", node="n2", severity="warning"}', value: 1}]
-
   - name: a clock that the cluster refuses
     interval: 15s
     input_series:
@@ -320,36 +188,6 @@ tests:
       - expr: 'ALERTS{alertstate="firing"}'
         eval_time: 5m
         exp_samples: [{labels: 'ALERTS{alertname="TidemarkClockRefused", alertstate="firing", node="n2", severity="critical"}', value: 1}]
-
-  - name: a clock that is off
-    interval: 15s
-    input_series:
-      - {series: 'tidemark_raft_leader_known{job="tidemark", node="n1"}', values: '1x300'}
-      - {series: 'tidemark_raft_leader_known{job="tidemark", node="n2"}', values: '1x300'}
-      - {series: 'tidemark_raft_leader_known{job="tidemark", node="n3"}', values: '1x300'}
-      - {series: 'tidemark_clock_offset_seconds{job="tidemark", node="n1"}', values: '0.3x120'}
-      - {series: 'tidemark_clock_offset_seconds{job="tidemark", node="n2"}', values: '0.3x8 -25x112'}
-      - {series: 'tidemark_clock_offset_seconds{job="tidemark", node="n3"}', values: '0.3x120'}
-    promql_expr_test:
-      - {expr: 'ALERTS{alertstate="firing"}', eval_time: 3m, exp_samples: []}
-      - expr: 'ALERTS{alertstate="firing"}'
-        eval_time: 4m
-        exp_samples: [{labels: 'ALERTS{alertname="TidemarkClockOff", alertstate="firing", job="tidemark", node="n2", severity="warning"}', value: 1}]
-
-  - name: time is held, and later ahead of most clocks
-    interval: 15s
-    input_series:
-      - {series: 'tidemark_time_held{job="tidemark", node="n1"}', values: '1x8 0x40'}
-      - {series: 'tidemark_clock_offset_seconds{job="tidemark", node="n1"}', values: '-3600x48'}
-      - {series: 'tidemark_clock_offset_seconds{job="tidemark", node="n2"}', values: '0x12 -3600x36'}
-      - {series: 'tidemark_clock_offset_seconds{job="tidemark", node="n3"}', values: '0x48'}
-    promql_expr_test:
-      - expr: 'ALERTS{alertstate="firing", alertname=~"TidemarkTime.*"}'
-        eval_time: 2m
-        exp_samples: [{labels: 'ALERTS{alertname="TidemarkTimeHeld", alertstate="firing", severity="critical"}', value: 1}]
-      - expr: 'ALERTS{alertstate="firing", alertname=~"TidemarkTime.*"}'
-        eval_time: 6m
-        exp_samples: [{labels: 'ALERTS{alertname="TidemarkTimeAhead", alertstate="firing", severity="critical"}', value: 1}]
 
   - name: backups have stopped
     interval: 15s
@@ -366,131 +204,6 @@ tests:
         eval_time: 8m
         exp_samples: [{labels: 'ALERTS{alertname="TidemarkBackupOld", alertstate="firing", severity="warning"}', value: 1}]
 
-  - name: a certificate that ends within a month
-    interval: 1m
-    input_series:
-      - {series: 'tidemark_raft_leader_known{job="tidemark", node="n1"}', values: '1x300'}
-      - {series: 'tidemark_raft_leader_known{job="tidemark", node="n2"}', values: '1x300'}
-      - {series: 'tidemark_raft_leader_known{job="tidemark", node="n3"}', values: '1x300'}
-      - {series: 'tidemark_peer_certificate_seconds{job="tidemark", node="n1"}', values: '30000000-60x120'}
-      - {series: 'tidemark_peer_certificate_seconds{job="tidemark", node="n2"}', values: '2592150-60x120'}
-      - {series: 'tidemark_peer_certificate_seconds{job="tidemark", node="n3"}', values: '_x120'}
-    promql_expr_test:
-      - {expr: 'ALERTS{alertstate="firing"}', eval_time: 6m, exp_samples: []}
-      - expr: 'ALERTS{alertstate="firing"}'
-        eval_time: 9m
-        exp_samples: [{labels: 'ALERTS{alertname="TidemarkCertificateEndsSoon", alertstate="firing", node="n2", job="tidemark", severity="warning"}', value: 1}]
-
-  - name: a disk that fills up
-    interval: 15s
-    input_series:
-      - {series: 'tidemark_raft_leader_known{job="tidemark", node="n1"}', values: '1x300'}
-      - {series: 'tidemark_raft_leader_known{job="tidemark", node="n2"}', values: '1x300'}
-      - {series: 'tidemark_raft_leader_known{job="tidemark", node="n3"}', values: '1x300'}
-      - {series: 'tidemark_disk_usable_bytes{job="tidemark", node="n1"}', values: '60000000000x120'}
-      - {series: 'tidemark_disk_usable_bytes{job="tidemark", node="n2"}', values: '60000000000x8 10000000000x112'}
-      - {series: 'tidemark_disk_usable_bytes{job="tidemark", node="n3"}', values: '60000000000x120'}
-      - {series: 'tidemark_disk_total_bytes{job="tidemark", node="n1"}', values: '100000000000x120'}
-      - {series: 'tidemark_disk_total_bytes{job="tidemark", node="n2"}', values: '100000000000x120'}
-      - {series: 'tidemark_disk_total_bytes{job="tidemark", node="n3"}', values: '100000000000x120'}
-    promql_expr_test:
-      - {expr: 'ALERTS{alertstate="firing"}', eval_time: 3m, exp_samples: []}
-      - expr: 'ALERTS{alertstate="firing"}'
-        eval_time: 4m
-        exp_samples: [{labels: 'ALERTS{alertname="TidemarkDiskFull", alertstate="firing", job="tidemark", node="n2", severity="critical"}', value: 1}]
-
-  - name: a map that fills up
-    interval: 15s
-    input_series:
-      - {series: 'tidemark_raft_leader_known{job="tidemark", node="n1"}', values: '1x300'}
-      - {series: 'tidemark_raft_leader_known{job="tidemark", node="n2"}', values: '1x300'}
-      - {series: 'tidemark_raft_leader_known{job="tidemark", node="n3"}', values: '1x300'}
-      - {series: 'tidemark_map_used_bytes{job="tidemark", node="n1"}', values: '1000000x120'}
-      - {series: 'tidemark_map_used_bytes{job="tidemark", node="n2"}', values: '1000000x8 170000000000x112'}
-      - {series: 'tidemark_map_used_bytes{job="tidemark", node="n3"}', values: '1000000x120'}
-      - {series: 'tidemark_map_max_bytes{job="tidemark", node="n1"}', values: '200000000000x120'}
-      - {series: 'tidemark_map_max_bytes{job="tidemark", node="n2"}', values: '200000000000x120'}
-      - {series: 'tidemark_map_max_bytes{job="tidemark", node="n3"}', values: '200000000000x120'}
-    promql_expr_test:
-      - {expr: 'ALERTS{alertstate="firing"}', eval_time: 3m, exp_samples: []}
-      - expr: 'ALERTS{alertstate="firing"}'
-        eval_time: 4m
-        exp_samples: [{labels: 'ALERTS{alertname="TidemarkMapFull", alertstate="firing", job="tidemark", node="n2", severity="critical"}', value: 1}]
-
-  - name: a state that fills up
-    interval: 15s
-    input_series:
-      - {series: 'tidemark_raft_leader_known{job="tidemark", node="n1"}', values: '1x300'}
-      - {series: 'tidemark_raft_leader_known{job="tidemark", node="n2"}', values: '1x300'}
-      - {series: 'tidemark_raft_leader_known{job="tidemark", node="n3"}', values: '1x300'}
-      - {series: 'tidemark_state_rows{job="tidemark", node="n1"}', values: '5x120'}
-      - {series: 'tidemark_state_rows{job="tidemark", node="n2"}', values: '5x8 7500000x112'}
-      - {series: 'tidemark_state_rows{job="tidemark", node="n3"}', values: '5x120'}
-      - {series: 'tidemark_state_rows_max{job="tidemark", node="n1"}', values: '10000000x120'}
-      - {series: 'tidemark_state_rows_max{job="tidemark", node="n2"}', values: '10000000x120'}
-      - {series: 'tidemark_state_rows_max{job="tidemark", node="n3"}', values: '10000000x120'}
-    promql_expr_test:
-      - {expr: 'ALERTS{alertstate="firing"}', eval_time: 3m, exp_samples: []}
-      - expr: 'ALERTS{alertstate="firing"}'
-        eval_time: 4m
-        exp_samples: [{labels: 'ALERTS{alertname="TidemarkStateFull", alertstate="firing", job="tidemark", node="n2", severity="warning"}', value: 1}]
-
-  - name: documents near their limit
-    interval: 15s
-    input_series:
-      - {series: 'tidemark_raft_leader_known{job="tidemark", node="n1"}', values: '1x40'}
-      - {series: 'tidemark_raft_leader_known{job="tidemark", node="n2"}', values: '1x40'}
-      - {series: 'tidemark_raft_leader_known{job="tidemark", node="n3"}', values: '1x40'}
-      - {series: 'tidemark_state_table_rows{job="tidemark", node="n1", table="refs"}', values: '5x8 75x32'}
-      - {series: 'tidemark_state_table_rows_max{job="tidemark", node="n1", table="refs"}', values: '100x40'}
-      - {series: 'tidemark_state_table_rows{job="tidemark", node="n1", table="events"}', values: '80x40'}
-      - {series: 'tidemark_state_table_rows_max{job="tidemark", node="n1", table="events"}', values: '100x40'}
-    promql_expr_test:
-      - {expr: 'ALERTS{alertstate="firing"}', eval_time: 3m, exp_samples: []}
-      - expr: 'ALERTS{alertstate="firing"}'
-        eval_time: 4m
-        exp_samples: [{labels: 'ALERTS{alertname="TidemarkTableFull", alertstate="firing", table="refs", severity="warning"}', value: 1}]
-
-  - name: a node that was left drained
-    interval: 15s
-    input_series:
-      - {series: 'tidemark_raft_leader_known{job="tidemark", node="n1"}', values: '1x300'}
-      - {series: 'tidemark_raft_leader_known{job="tidemark", node="n2"}', values: '1x300'}
-      - {series: 'tidemark_raft_leader_known{job="tidemark", node="n3"}', values: '1x300'}
-      - {series: 'tidemark_draining{job="tidemark", node="n1"}', values: '0x120'}
-      - {series: 'tidemark_draining{job="tidemark", node="n2"}', values: '1x300'}
-      - {series: 'tidemark_draining{job="tidemark", node="n3"}', values: '0x120'}
-    promql_expr_test:
-      - {expr: 'ALERTS{alertstate="firing"}', eval_time: 59m, exp_samples: []}
-      - expr: 'ALERTS{alertstate="firing"}'
-        eval_time: 61m
-        exp_samples: [{labels: 'ALERTS{alertname="TidemarkDrainedLong", alertstate="firing", job="tidemark", node="n2", severity="warning"}', value: 1}]
-
-  - name: a member whose history differs
-    interval: 15s
-    input_series:
-      - {series: 'tidemark_raft_leader_known{job="tidemark", node="n1"}', values: '1x40'}
-      - {series: 'tidemark_history_mismatches{job="tidemark", node="n1"}', values: '0x8 1x32'}
-    promql_expr_test:
-      - {expr: 'ALERTS{alertstate="firing"}', eval_time: 2m, exp_samples: []}
-      - expr: 'ALERTS{alertstate="firing"}'
-        eval_time: 3m
-        exp_samples: [{labels: 'ALERTS{alertname="TidemarkHistoryMismatch", alertstate="firing", job="tidemark", node="n1", severity="critical"}', value: 1}]
-
-  - name: a compensation that has failed too often
-    interval: 15s
-    input_series:
-      - {series: 'tidemark_raft_leader_known{job="tidemark", node="n1"}', values: '1x40'}
-      - {series: 'tidemark_raft_leader_known{job="tidemark", node="n2"}', values: '1x40'}
-      - {series: 'tidemark_raft_leader_known{job="tidemark", node="n3"}', values: '1x40'}
-      - {series: 'tidemark_compensations_dead{job="tidemark", node="n1"}', values: '0x8 1x32'}
-      - {series: 'tidemark_compensations_dead{job="tidemark", node="n2"}', values: '0x8 1x32'}
-    promql_expr_test:
-      - {expr: 'ALERTS{alertstate="firing"}', eval_time: 2m, exp_samples: []}
-      - expr: 'ALERTS{alertstate="firing"}'
-        eval_time: 5m
-        exp_samples: [{labels: 'ALERTS{alertname="TidemarkCompensationDead", alertstate="firing", severity="warning"}', value: 1}]
-
   - name: an address that keeps leading to the wrong node, and one that did so briefly
     interval: 15s
     input_series:
@@ -502,85 +215,6 @@ tests:
       - expr: 'ALERTS{alertstate="firing"}'
         eval_time: 6m
         exp_samples: [{labels: 'ALERTS{alertname="TidemarkWrongPeer", alertstate="firing", job="tidemark", node="n1", severity="warning"}', value: 1}]
-
-  - name: voters in three zones and issuers in one are quiet
-    interval: 15s
-    input_series:
-      - {series: 'tidemark_raft_leader_known{job="tidemark", node="n1"}', values: '1x200'}
-      - {series: 'tidemark_raft_voter{job="tidemark", node="n1"}', values: '1x200'}
-      - {series: 'tidemark_raft_voters{job="tidemark", node="n1"}', values: '3x200'}
-      - {series: 'tidemark_node_info{job="tidemark", node="n1", role="member", zone="a"}', values: '1x200'}
-      - {series: 'tidemark_raft_leader_known{job="tidemark", node="n2"}', values: '1x200'}
-      - {series: 'tidemark_raft_voter{job="tidemark", node="n2"}', values: '1x200'}
-      - {series: 'tidemark_raft_voters{job="tidemark", node="n2"}', values: '3x200'}
-      - {series: 'tidemark_node_info{job="tidemark", node="n2", role="member", zone="b"}', values: '1x200'}
-      - {series: 'tidemark_raft_leader_known{job="tidemark", node="n3"}', values: '1x200'}
-      - {series: 'tidemark_raft_voter{job="tidemark", node="n3"}', values: '1x200'}
-      - {series: 'tidemark_raft_voters{job="tidemark", node="n3"}', values: '3x200'}
-      - {series: 'tidemark_node_info{job="tidemark", node="n3", role="member", zone="c"}', values: '1x200'}
-      - {series: 'tidemark_raft_leader{job="tidemark", node="n1"}', values: '1x200'}
-      - {series: 'tidemark_zone_preferred{job="tidemark", node="n1"}', values: '1x200'}
-      - {series: 'tidemark_raft_leader{job="tidemark", node="n2"}', values: '0x200'}
-      - {series: 'tidemark_zone_preferred{job="tidemark", node="n2"}', values: '0x200'}
-      - {series: 'tidemark_issuers{job="tidemark", node="n1"}', values: '2x200'}
-      - {series: 'tidemark_issuers_max{job="tidemark", node="n1"}', values: '2000x200'}
-      - {series: 'tidemark_node_info{job="tidemark", node="i1", role="issuer", zone="a"}', values: '1x200'}
-      - {series: 'tidemark_confirmed_seconds{job="tidemark", node="i1"}', values: '50x200'}
-      - {series: 'tidemark_node_info{job="tidemark", node="i2", role="issuer", zone="a"}', values: '1x200'}
-      - {series: 'tidemark_confirmed_seconds{job="tidemark", node="i2"}', values: '50x200'}
-    promql_expr_test:
-      - {expr: 'ALERTS{alertstate="firing"}', eval_time: 45m, exp_samples: []}
-
-  - name: voters without zones are quiet
-    interval: 15s
-    input_series:
-      - {series: 'tidemark_raft_leader_known{job="tidemark", node="n1"}', values: '1x200'}
-      - {series: 'tidemark_raft_voter{job="tidemark", node="n1"}', values: '1x200'}
-      - {series: 'tidemark_raft_voters{job="tidemark", node="n1"}', values: '3x200'}
-      - {series: 'tidemark_node_info{job="tidemark", node="n1", role="member"}', values: '1x200'}
-      - {series: 'tidemark_raft_leader_known{job="tidemark", node="n2"}', values: '1x200'}
-      - {series: 'tidemark_raft_voter{job="tidemark", node="n2"}', values: '1x200'}
-      - {series: 'tidemark_raft_voters{job="tidemark", node="n2"}', values: '3x200'}
-      - {series: 'tidemark_node_info{job="tidemark", node="n2", role="member"}', values: '1x200'}
-      - {series: 'tidemark_raft_leader_known{job="tidemark", node="n3"}', values: '1x200'}
-      - {series: 'tidemark_raft_voter{job="tidemark", node="n3"}', values: '1x200'}
-      - {series: 'tidemark_raft_voters{job="tidemark", node="n3"}', values: '3x200'}
-      - {series: 'tidemark_node_info{job="tidemark", node="n3", role="member"}', values: '1x200'}
-      - {series: 'tidemark_raft_leader{job="tidemark", node="n1"}', values: '1x200'}
-      - {series: 'tidemark_zone_preferred{job="tidemark", node="n1"}', values: 'NaN+0x200'}
-    promql_expr_test:
-      - {expr: 'ALERTS{alertstate="firing"}', eval_time: 45m, exp_samples: []}
-
-  - name: a single voter in a zone is quiet
-    interval: 15s
-    input_series:
-      - {series: 'tidemark_raft_leader_known{job="tidemark", node="n1"}', values: '1x200'}
-      - {series: 'tidemark_raft_voter{job="tidemark", node="n1"}', values: '1x200'}
-      - {series: 'tidemark_raft_voters{job="tidemark", node="n1"}', values: '1x200'}
-      - {series: 'tidemark_node_info{job="tidemark", node="n1", role="member", zone="a"}', values: '1x200'}
-    promql_expr_test:
-      - {expr: 'ALERTS{alertstate="firing"}', eval_time: 45m, exp_samples: []}
-
-  - name: two of three voters in one zone
-    interval: 15s
-    input_series:
-      - {series: 'tidemark_raft_leader_known{job="tidemark", node="n1"}', values: '1x200'}
-      - {series: 'tidemark_raft_voter{job="tidemark", node="n1"}', values: '1x200'}
-      - {series: 'tidemark_raft_voters{job="tidemark", node="n1"}', values: '3x200'}
-      - {series: 'tidemark_node_info{job="tidemark", node="n1", role="member", zone="a"}', values: '1x200'}
-      - {series: 'tidemark_raft_leader_known{job="tidemark", node="n2"}', values: '1x200'}
-      - {series: 'tidemark_raft_voter{job="tidemark", node="n2"}', values: '1x200'}
-      - {series: 'tidemark_raft_voters{job="tidemark", node="n2"}', values: '3x200'}
-      - {series: 'tidemark_node_info{job="tidemark", node="n2", role="member", zone="a"}', values: '1x200'}
-      - {series: 'tidemark_raft_leader_known{job="tidemark", node="n3"}', values: '1x200'}
-      - {series: 'tidemark_raft_voter{job="tidemark", node="n3"}', values: '1x200'}
-      - {series: 'tidemark_raft_voters{job="tidemark", node="n3"}', values: '3x200'}
-      - {series: 'tidemark_node_info{job="tidemark", node="n3", role="member", zone="b"}', values: '1x200'}
-    promql_expr_test:
-      - {expr: 'ALERTS{alertstate="firing"}', eval_time: 14m, exp_samples: []}
-      - expr: 'ALERTS{alertstate="firing"}'
-        eval_time: 16m
-        exp_samples: [{labels: 'ALERTS{alertname="TidemarkZoneHoldsMajority", alertstate="firing", severity="warning", zone="a"}', value: 1}]
 
   - name: a leader outside the preferred zone
     interval: 15s
@@ -631,89 +265,6 @@ tests:
       - expr: 'ALERTS{alertstate="firing"}'
         eval_time: 5m
         exp_samples: [{labels: 'ALERTS{alertname="TidemarkIssuersNearLimit", alertstate="firing", severity="warning"}', value: 1}]
-
-  - name: an archive that stays behind under two leaders
-    interval: 15s
-    input_series:
-      - {series: 'tidemark_raft_leader_known{job="tidemark", node="n1"}', values: '1x200'}
-      - {series: 'tidemark_archive_mode{job="tidemark", node="n1", mode="sync"}', values: '0x200'}
-      - {series: 'tidemark_archive_lag_seconds{job="tidemark", node="n1"}', values: '1x8 15+15x11 NaN'}
-      - {series: 'tidemark_archive_lag_seconds{job="tidemark", node="n2"}', values: '_x20 NaN 0+15x40'}
-    promql_expr_test:
-      - {expr: 'ALERTS{alertstate="firing"}', eval_time: 6m, exp_samples: []}
-      - expr: 'ALERTS{alertstate="firing"}'
-        eval_time: 9m
-        exp_samples: [{labels: 'ALERTS{alertname="TidemarkArchiveBehind", alertstate="firing", severity="warning"}', value: 1}]
-
-  - name: an archive that is off matters once it is configured
-    interval: 15s
-    input_series:
-      - {series: 'tidemark_raft_leader_known{job="tidemark", node="n1"}', values: '1x200'}
-      - {series: 'tidemark_archive_mode{job="tidemark", node="n1", mode="off"}', values: '1x200'}
-      - {series: 'tidemark_archive_configured{job="tidemark", node="n1"}', values: '0x20 1x100'}
-    promql_expr_test:
-      - {expr: 'ALERTS{alertstate="firing"}', eval_time: 18m, exp_samples: []}
-      - expr: 'ALERTS{alertstate="firing"}'
-        eval_time: 22m
-        exp_samples: [{labels: 'ALERTS{alertname="TidemarkArchiveOff", alertstate="firing", severity="warning"}', value: 1}]
-
-  - name: an archive without a base, briefly and then for good
-    interval: 15s
-    input_series:
-      - {series: 'tidemark_raft_leader_known{job="tidemark", node="n1"}', values: '1x200'}
-      - {series: 'tidemark_archive_unrestorable{job="tidemark", node="n1"}', values: '1 0x15 1x40'}
-    promql_expr_test:
-      - {expr: 'ALERTS{alertstate="firing"}', eval_time: 5m, exp_samples: []}
-      - expr: 'ALERTS{alertstate="firing"}'
-        eval_time: 7m
-        exp_samples: [{labels: 'ALERTS{alertname="TidemarkArchiveUnrestorable", alertstate="firing", severity="critical"}', value: 1}]
-
-  - name: damage that a new base has repaired
-    interval: 15s
-    input_series:
-      - {series: 'tidemark_raft_leader_known{job="tidemark", node="n1"}', values: '1x200'}
-      - {series: 'tidemark_archive_damaged{job="tidemark", node="n1"}', values: '0x12 1x40'}
-      - {series: 'tidemark_archive_unrestorable{job="tidemark", node="n1"}', values: '0x60'}
-    promql_expr_test:
-      - {expr: 'ALERTS{alertstate="firing"}', eval_time: 2m, exp_samples: []}
-      - expr: 'ALERTS{alertstate="firing"}'
-        eval_time: 5m
-        exp_samples: [{labels: 'ALERTS{alertname="TidemarkArchiveDamaged", alertstate="firing", severity="warning"}', value: 1}]
-
-  - name: a voter that can't write the archive
-    interval: 15s
-    input_series:
-      - {series: 'tidemark_raft_leader_known{job="tidemark", node="n1"}', values: '1x200'}
-      - {series: 'tidemark_archive_unwritable{job="tidemark", node="n1"}', values: '0x4 1x40'}
-    promql_expr_test:
-      - {expr: 'ALERTS{alertstate="firing"}', eval_time: 5m, exp_samples: []}
-      - expr: 'ALERTS{alertstate="firing"}'
-        eval_time: 8m
-        exp_samples: [{labels: 'ALERTS{alertname="TidemarkArchiveUnwritable", alertstate="firing", node="n1", severity="warning"}', value: 1}]
-
-  - name: a daily base that is overdue
-    interval: 15s
-    input_series:
-      - {series: 'tidemark_raft_leader_known{job="tidemark", node="n1"}', values: '1x200'}
-      - {series: 'tidemark_archive_base_age_seconds{job="tidemark", node="n1"}', values: '129300+15x100'}
-    promql_expr_test:
-      - {expr: 'ALERTS{alertstate="firing"}', eval_time: 18m, exp_samples: []}
-      - expr: 'ALERTS{alertstate="firing"}'
-        eval_time: 22m
-        exp_samples: [{labels: 'ALERTS{alertname="TidemarkArchiveBaseOld", alertstate="firing", severity="warning"}', value: 1}]
-
-  - name: a synchronous archive that is slow once, and then down
-    interval: 15s
-    input_series:
-      - {series: 'tidemark_raft_leader_known{job="tidemark", node="n1"}', values: '1x200'}
-      - {series: 'tidemark_archive_mode{job="tidemark", node="n1", mode="sync"}', values: '1x200'}
-      - {series: 'tidemark_archive_lag_seconds{job="tidemark", node="n1"}', values: '0x3 5 0x7 15+15x40'}
-      - {series: 'tidemark_archive_lag_seconds{job="tidemark", node="n2"}', values: 'NaN'}
-    promql_expr_test:
-      - {expr: 'ALERTS{alertstate="firing"}', eval_time: 3m, exp_samples: []}
-      - expr: 'ALERTS{alertstate="firing"}'
-        eval_time: 6m
-        exp_samples: [{labels: 'ALERTS{alertname="TidemarkArchiveBlocksRequests", alertstate="firing", severity="critical"}', value: 1}]
 
   - name: one stalled voter is only a warning, even if it knows no leader
     interval: 15s
@@ -771,21 +322,6 @@ tests:
           - {labels: 'ALERTS{alertname="TidemarkNodeStalled", alertstate="firing", node="n1", job="tidemark", severity="warning"}', value: 1}
           - {labels: 'ALERTS{alertname="TidemarkQuorumStalled", alertstate="firing", severity="critical"}', value: 1}
 
-  - name: a broken network names one node, and a hung snapshot another
-    interval: 15s
-    input_series:
-      - {series: 'tidemark_raft_leader_known{job="tidemark", node="n1"}', values: '1x60'}
-      - {series: 'tidemark_peer_broken_ratio{job="tidemark", node="n1"}', values: '1x60'}
-      - {series: 'tidemark_peer_broken_ratio{job="tidemark", node="n2"}', values: '0.5x60'}
-      - {series: 'tidemark_snapshot_stalled_seconds{job="tidemark", node="n3"}', values: '0+15x60'}
-    promql_expr_test:
-      - {expr: 'ALERTS{alertstate="firing"}', eval_time: 30s, exp_samples: []}
-      - expr: 'ALERTS{alertstate="firing"}'
-        eval_time: 3m
-        exp_samples:
-          - {labels: 'ALERTS{alertname="TidemarkNetworkBroken", alertstate="firing", node="n1", job="tidemark", severity="warning"}', value: 1}
-          - {labels: 'ALERTS{alertname="TidemarkSnapshotStalled", alertstate="firing", node="n3", job="tidemark", severity="warning"}', value: 1}
-
   - name: slow fsyncs
     interval: 1m
     input_series:
@@ -813,30 +349,6 @@ tests:
         eval_time: 30m
         exp_samples:
           - {labels: 'ALERTS{alertname="TidemarkCommitSlow", alertstate="firing", node="n1", job="tidemark", severity="warning"}', value: 1}
-
-  - name: a slow node
-    interval: 1m
-    input_series:
-      - {series: 'tidemark_raft_leader_known{job="tidemark", node="n1"}', values: '1x180'}
-      - {series: 'tidemark_slow{job="tidemark", node="n1"}', values: '0x5 1x20'}
-    promql_expr_test:
-      - {expr: 'ALERTS{alertstate="firing"}', eval_time: 10m, exp_samples: []}
-      - expr: 'ALERTS{alertstate="firing"}'
-        eval_time: 16m
-        exp_samples:
-          - {labels: 'ALERTS{alertname="TidemarkNodeSlow", alertstate="firing", node="n1", job="tidemark", severity="warning"}', value: 1}
-
-  - name: a node that loses packets
-    interval: 1m
-    input_series:
-      - {series: 'tidemark_raft_leader_known{job="tidemark", node="n1"}', values: '1x180'}
-      - {series: 'tidemark_peer_late_ratio{job="tidemark", node="n1"}', values: '0x5 0.3x20'}
-    promql_expr_test:
-      - {expr: 'ALERTS{alertstate="firing"}', eval_time: 10m, exp_samples: []}
-      - expr: 'ALERTS{alertstate="firing"}'
-        eval_time: 16m
-        exp_samples:
-          - {labels: 'ALERTS{alertname="TidemarkNetworkSlow", alertstate="firing", node="n1", job="tidemark", severity="warning"}', value: 1}
 
   - name: leaked connections
     interval: 1m
@@ -889,18 +401,6 @@ tests:
         exp_samples:
           - {labels: 'ALERTS{alertname="TidemarkOpenFilesNearLimit", alertstate="firing", node="n1", job="tidemark", severity="warning"}', value: 1}
 
-  - name: an HTTPS certificate that ends within two weeks
-    interval: 1m
-    input_series:
-      - {series: 'tidemark_raft_leader_known{job="tidemark", node="n1"}', values: '1x180'}
-      - {series: 'tidemark_https_certificate_seconds{job="tidemark", node="n1"}', values: '1209750-60x20'}
-    promql_expr_test:
-      - {expr: 'ALERTS{alertstate="firing"}', eval_time: 6m, exp_samples: []}
-      - expr: 'ALERTS{alertstate="firing"}'
-        eval_time: 9m
-        exp_samples:
-          - {labels: 'ALERTS{alertname="TidemarkHttpsCertificateEndsSoon", alertstate="firing", node="n1", job="tidemark", severity="warning"}', value: 1}
-
   - name: a shipper that is dead, gone, hung or has lost events alerts once, unless its standby took over
     interval: 1m
     input_series:
@@ -927,28 +427,203 @@ tests:
           - {labels: 'ALERTS{alertname="TidemarkEventsNotShipped", alertstate="firing", target="hung", severity="critical"}', value: 1}
           - {labels: 'ALERTS{alertname="TidemarkEventsNotShipped", alertstate="firing", target="lost", severity="critical"}', value: 1}
 
-  - name: an API key that ends within a week alerts once for all nodes
-    interval: 1m
+  - name: findings that alert at once
+    interval: 15s
     input_series:
-      - {series: 'tidemark_raft_leader_known{job="tidemark", node="n1"}', values: '1x180'}
-      - {series: 'tidemark_api_key_expiry_seconds{job="tidemark", node="n1", tenant="acme"}', values: '604950-60x20'}
-      - {series: 'tidemark_api_key_expiry_seconds{job="tidemark", node="n2", tenant="acme"}', values: '604950-60x20'}
+      - {series: 'tidemark_raft_leader_known{job="tidemark", node="n1"}', values: '1x300'}
+      - {series: 'tidemark_finding_active{cause="history_mismatch", check="history", job="tidemark", member="n2", severity="critical", node="n1"}', values: '_x4 1x300'}
     promql_expr_test:
-      - {expr: 'ALERTS{alertstate="firing"}', eval_time: 6m, exp_samples: []}
+      - {expr: 'ALERTS{alertstate="firing"}', eval_time: 45s, exp_samples: []}
       - expr: 'ALERTS{alertstate="firing"}'
-        eval_time: 9m
+        eval_time: 60s
         exp_samples:
-          - {labels: 'ALERTS{alertname="TidemarkApiKeyEndsSoon", alertstate="firing", tenant="acme", severity="warning"}', value: 1}
+          - {labels: 'ALERTS{alertname="TidemarkHistoryMismatch", alertstate="firing", cause="history_mismatch", check="history", job="tidemark", node="n2", severity="critical"}', value: 1}
 
-  - name: a quota that is nearly used up
-    interval: 1m
+  - name: findings that alert after 30s
+    interval: 15s
     input_series:
-      - {series: 'tidemark_raft_leader_known{job="tidemark", node="n1"}', values: '1x180'}
-      - {series: 'tidemark_tenant_quota_used{job="tidemark", node="n1", tenant="acme", quota="ids_per_day"}', values: '88+1x12'}
-      - {series: 'tidemark_tenant_quota_max{job="tidemark", node="n1", tenant="acme", quota="ids_per_day"}', values: '100x12'}
+      - {series: 'tidemark_raft_leader_known{job="tidemark", node="n1"}', values: '1x300'}
+      - {series: 'tidemark_finding_active{cause="time_held", check="clock", job="tidemark", severity="critical", node="n1"}', values: '_x4 1x300'}
     promql_expr_test:
-      - {expr: 'ALERTS{alertstate="firing"}', eval_time: 6m, exp_samples: []}
+      - {expr: 'ALERTS{alertstate="firing"}', eval_time: 75s, exp_samples: []}
       - expr: 'ALERTS{alertstate="firing"}'
-        eval_time: 9m
+        eval_time: 90s
         exp_samples:
-          - {labels: 'ALERTS{alertname="TidemarkQuotaNearLimit", alertstate="firing", tenant="acme", quota="ids_per_day", severity="warning"}', value: 1}
+          - {labels: 'ALERTS{alertname="TidemarkTimeHeld", alertstate="firing", cause="time_held", check="clock", job="tidemark", severity="critical"}', value: 1}
+
+  - name: findings that alert after 1m
+    interval: 15s
+    input_series:
+      - {series: 'tidemark_raft_leader_known{job="tidemark", node="n1"}', values: '1x300'}
+      - {series: 'tidemark_finding_active{cause="lag", check="lag", job="tidemark", member="n2", severity="warning", node="n1"}', values: '_x4 1x300'}
+      - {series: 'tidemark_finding_active{cause="exhausted", check="namespaces", job="tidemark", subject="orders", tenant="acme", severity="critical", node="n1"}', values: '_x4 1x300'}
+      - {series: 'tidemark_finding_active{cause="held", check="namespaces", job="tidemark", subject="orders", tenant="acme", severity="critical", node="n1"}', values: '_x4 1x300'}
+      - {series: 'tidemark_finding_active{cause="clock_off", check="clock", job="tidemark", member="n2", severity="warning", node="n1"}', values: '_x4 1x300'}
+      - {series: 'tidemark_finding_active{cause="time_ahead", check="clock", job="tidemark", severity="critical", node="n1"}', values: '_x4 1x300'}
+      - {series: 'tidemark_finding_active{cause="archive_damaged", check="archive", job="tidemark", severity="warning", node="n1"}', values: '_x4 1x300'}
+      - {series: 'tidemark_finding_active{cause="archive_blocks", check="archive", job="tidemark", severity="critical", node="n1"}', values: '_x4 1x300'}
+      - {series: 'tidemark_finding_active{cause="disk_full", check="disk", job="tidemark", member="n2", severity="critical", node="n1"}', values: '_x4 1x300'}
+      - {series: 'tidemark_finding_active{cause="map_full", check="disk", job="tidemark", member="n2", severity="warning", node="n1"}', values: '_x4 1x300'}
+      - {series: 'tidemark_finding_active{cause="state_full", check="limits", job="tidemark", subject="rows", severity="warning", node="n1"}', values: '_x4 1x300'}
+      - {series: 'tidemark_finding_active{cause="table_full", check="limits", job="tidemark", subject="documents", severity="warning", node="n1"}', values: '_x4 1x300'}
+      - {series: 'tidemark_finding_active{cause="dead_letters", check="compensations", job="tidemark", severity="warning", node="n1"}', values: '_x4 1x300'}
+      - {series: 'tidemark_finding_active{cause="network_broken", check="network", job="tidemark", member="n2", severity="warning", node="n1"}', values: '_x4 1x300'}
+      - {series: 'tidemark_finding_active{cause="snapshot_stalled", check="progress", job="tidemark", member="n2", severity="warning", node="n1"}', values: '_x4 1x300'}
+    promql_expr_test:
+      - {expr: 'ALERTS{alertstate="firing"}', eval_time: 105s, exp_samples: []}
+      - expr: 'ALERTS{alertstate="firing"}'
+        eval_time: 120s
+        exp_samples:
+          - {labels: 'ALERTS{alertname="TidemarkLag", alertstate="firing", cause="lag", check="lag", job="tidemark", node="n2", severity="warning"}', value: 1}
+          - {labels: 'ALERTS{alertname="TidemarkNamespaceBlocked", alertstate="firing", cause="exhausted", check="namespaces", job="tidemark", subject="orders", tenant="acme", severity="critical"}', value: 1}
+          - {labels: 'ALERTS{alertname="TidemarkNamespaceBlocked", alertstate="firing", cause="held", check="namespaces", job="tidemark", subject="orders", tenant="acme", severity="critical"}', value: 1}
+          - {labels: 'ALERTS{alertname="TidemarkClockOff", alertstate="firing", cause="clock_off", check="clock", job="tidemark", node="n2", severity="warning"}', value: 1}
+          - {labels: 'ALERTS{alertname="TidemarkTimeAhead", alertstate="firing", cause="time_ahead", check="clock", job="tidemark", severity="critical"}', value: 1}
+          - {labels: 'ALERTS{alertname="TidemarkArchiveDamaged", alertstate="firing", cause="archive_damaged", check="archive", job="tidemark", severity="warning"}', value: 1}
+          - {labels: 'ALERTS{alertname="TidemarkArchiveBlocksRequests", alertstate="firing", cause="archive_blocks", check="archive", job="tidemark", severity="critical"}', value: 1}
+          - {labels: 'ALERTS{alertname="TidemarkDiskFull", alertstate="firing", cause="disk_full", check="disk", job="tidemark", node="n2", severity="critical"}', value: 1}
+          - {labels: 'ALERTS{alertname="TidemarkMapFull", alertstate="firing", cause="map_full", check="disk", job="tidemark", node="n2", severity="warning"}', value: 1}
+          - {labels: 'ALERTS{alertname="TidemarkStateFull", alertstate="firing", cause="state_full", check="limits", job="tidemark", subject="rows", severity="warning"}', value: 1}
+          - {labels: 'ALERTS{alertname="TidemarkTableFull", alertstate="firing", cause="table_full", check="limits", job="tidemark", subject="documents", severity="warning"}', value: 1}
+          - {labels: 'ALERTS{alertname="TidemarkCompensationDead", alertstate="firing", cause="dead_letters", check="compensations", job="tidemark", severity="warning"}', value: 1}
+          - {labels: 'ALERTS{alertname="TidemarkNetworkBroken", alertstate="firing", cause="network_broken", check="network", job="tidemark", node="n2", severity="warning"}', value: 1}
+          - {labels: 'ALERTS{alertname="TidemarkSnapshotStalled", alertstate="firing", cause="snapshot_stalled", check="progress", job="tidemark", node="n2", severity="warning"}', value: 1}
+
+  - name: findings that alert after 2m
+    interval: 15s
+    input_series:
+      - {series: 'tidemark_raft_leader_known{job="tidemark", node="n1"}', values: '1x300'}
+      - {series: 'tidemark_finding_active{cause="archive_unrestorable", check="archive", job="tidemark", severity="critical", node="n1"}', values: '_x4 1x300'}
+      - {series: 'tidemark_finding_active{cause="rollback", check="rollback", job="tidemark", severity="critical", node="n1"}', values: '_x4 1x300'}
+    promql_expr_test:
+      - {expr: 'ALERTS{alertstate="firing"}', eval_time: 165s, exp_samples: []}
+      - expr: 'ALERTS{alertstate="firing"}'
+        eval_time: 180s
+        exp_samples:
+          - {labels: 'ALERTS{alertname="TidemarkArchiveUnrestorable", alertstate="firing", cause="archive_unrestorable", check="archive", job="tidemark", severity="critical"}', value: 1}
+          - {labels: 'ALERTS{alertname="TidemarkRollbackSuspected", alertstate="firing", cause="rollback", check="rollback", job="tidemark", severity="critical"}', value: 1}
+
+  - name: findings that alert after 3m
+    interval: 15s
+    input_series:
+      - {series: 'tidemark_raft_leader_known{job="tidemark", node="n1"}', values: '1x300'}
+      - {series: 'tidemark_finding_active{cause="archive_behind", check="archive", job="tidemark", severity="warning", node="n1"}', values: '_x4 1x300'}
+    promql_expr_test:
+      - {expr: 'ALERTS{alertstate="firing"}', eval_time: 225s, exp_samples: []}
+      - expr: 'ALERTS{alertstate="firing"}'
+        eval_time: 240s
+        exp_samples:
+          - {labels: 'ALERTS{alertname="TidemarkArchiveBehind", alertstate="firing", cause="archive_behind", check="archive", job="tidemark", severity="warning"}', value: 1}
+
+  - name: findings that alert after 5m
+    interval: 15s
+    input_series:
+      - {series: 'tidemark_raft_leader_known{job="tidemark", node="n1"}', values: '1x300'}
+      - {series: 'tidemark_finding_active{cause="few_values", check="namespaces", job="tidemark", subject="orders", tenant="acme", severity="warning", node="n1"}', values: '_x4 1x300'}
+      - {series: 'tidemark_finding_active{cause="layout_ends", check="namespaces", job="tidemark", subject="orders", tenant="acme", severity="warning", node="n1"}', values: '_x4 1x300'}
+      - {series: 'tidemark_finding_active{cause="archive_unwritable", check="archive", job="tidemark", member="n2", severity="warning", node="n1"}', values: '_x4 1x300'}
+      - {series: 'tidemark_finding_active{cause="peer_certificate", check="certificates", job="tidemark", member="n2", severity="warning", node="n1"}', values: '_x4 1x300'}
+      - {series: 'tidemark_finding_active{cause="slow", check="progress", job="tidemark", member="n2", severity="warning", node="n1"}', values: '_x4 1x300'}
+      - {series: 'tidemark_finding_active{cause="network_slow", check="network", job="tidemark", member="n2", severity="warning", node="n1"}', values: '_x4 1x300'}
+      - {series: 'tidemark_finding_active{cause="https_certificate", check="certificates", job="tidemark", member="n2", severity="warning", node="n1"}', values: '_x4 1x300'}
+      - {series: 'tidemark_finding_active{cause="key_ends", check="keys", job="tidemark", tenant="acme", severity="warning", node="n1"}', values: '_x4 1x300'}
+      - {series: 'tidemark_finding_active{cause="quota", check="quotas", job="tidemark", subject="ids_per_day", tenant="acme", severity="warning", node="n1"}', values: '_x4 1x300'}
+      - {series: 'tidemark_finding_active{check="peers", job="tidemark", member="n2", severity="warning", node="n1"}', values: '_x4 1x300'}
+    promql_expr_test:
+      - {expr: 'ALERTS{alertstate="firing"}', eval_time: 345s, exp_samples: []}
+      - expr: 'ALERTS{alertstate="firing"}'
+        eval_time: 360s
+        exp_samples:
+          - {labels: 'ALERTS{alertname="TidemarkSequenceEndsSoon", alertstate="firing", cause="few_values", check="namespaces", job="tidemark", subject="orders", tenant="acme", severity="warning"}', value: 1}
+          - {labels: 'ALERTS{alertname="TidemarkLayoutEndsSoon", alertstate="firing", cause="layout_ends", check="namespaces", job="tidemark", subject="orders", tenant="acme", severity="warning"}', value: 1}
+          - {labels: 'ALERTS{alertname="TidemarkArchiveUnwritable", alertstate="firing", cause="archive_unwritable", check="archive", job="tidemark", node="n2", severity="warning"}', value: 1}
+          - {labels: 'ALERTS{alertname="TidemarkCertificateEndsSoon", alertstate="firing", cause="peer_certificate", check="certificates", job="tidemark", node="n2", severity="warning"}', value: 1}
+          - {labels: 'ALERTS{alertname="TidemarkNodeSlow", alertstate="firing", cause="slow", check="progress", job="tidemark", node="n2", severity="warning"}', value: 1}
+          - {labels: 'ALERTS{alertname="TidemarkNetworkSlow", alertstate="firing", cause="network_slow", check="network", job="tidemark", node="n2", severity="warning"}', value: 1}
+          - {labels: 'ALERTS{alertname="TidemarkHttpsCertificateEndsSoon", alertstate="firing", cause="https_certificate", check="certificates", job="tidemark", node="n2", severity="warning"}', value: 1}
+          - {labels: 'ALERTS{alertname="TidemarkApiKeyEndsSoon", alertstate="firing", cause="key_ends", check="keys", job="tidemark", tenant="acme", severity="warning"}', value: 1}
+          - {labels: 'ALERTS{alertname="TidemarkQuotaNearLimit", alertstate="firing", cause="quota", check="quotas", job="tidemark", subject="ids_per_day", tenant="acme", severity="warning"}', value: 1}
+          - {labels: 'ALERTS{alertname="TidemarkFinding", alertstate="firing", check="peers", job="tidemark", node="n2", severity="warning"}', value: 1}
+
+  - name: findings that alert after 15m
+    interval: 15s
+    input_series:
+      - {series: 'tidemark_raft_leader_known{job="tidemark", node="n1"}', values: '1x300'}
+      - {series: 'tidemark_raft_voters{job="tidemark", node="n1"}', values: '3x300'}
+      - {series: 'tidemark_finding_active{cause="two_voters", check="quorum", job="tidemark", severity="warning", node="n1"}', values: '_x4 1x300'}
+      - {series: 'tidemark_finding_active{cause="archive_off", check="archive", job="tidemark", severity="warning", node="n1"}', values: '_x4 1x300'}
+      - {series: 'tidemark_finding_active{cause="archive_base_old", check="archive", job="tidemark", severity="warning", node="n1"}', values: '_x4 1x300'}
+      - {series: 'tidemark_finding_active{cause="zone_majority", check="zones", job="tidemark", severity="warning", node="n1"}', values: '_x4 1x300'}
+    promql_expr_test:
+      - {expr: 'ALERTS{alertstate="firing"}', eval_time: 945s, exp_samples: []}
+      - expr: 'ALERTS{alertstate="firing"}'
+        eval_time: 960s
+        exp_samples:
+          - {labels: 'ALERTS{alertname="TidemarkTwoVoters", alertstate="firing", cause="two_voters", check="quorum", job="tidemark", severity="warning"}', value: 1}
+          - {labels: 'ALERTS{alertname="TidemarkArchiveOff", alertstate="firing", cause="archive_off", check="archive", job="tidemark", severity="warning"}', value: 1}
+          - {labels: 'ALERTS{alertname="TidemarkArchiveBaseOld", alertstate="firing", cause="archive_base_old", check="archive", job="tidemark", severity="warning"}', value: 1}
+          - {labels: 'ALERTS{alertname="TidemarkZoneHoldsMajority", alertstate="firing", cause="zone_majority", check="zones", job="tidemark", severity="warning"}', value: 1}
+
+  - name: findings that alert after 1h
+    interval: 15s
+    input_series:
+      - {series: 'tidemark_raft_leader_known{job="tidemark", node="n1"}', values: '1x300'}
+      - {series: 'tidemark_finding_active{cause="drained", check="members", job="tidemark", member="n2", severity="warning", node="n1"}', values: '_x4 1x300'}
+    promql_expr_test:
+      - {expr: 'ALERTS{alertstate="firing"}', eval_time: 3645s, exp_samples: []}
+      - expr: 'ALERTS{alertstate="firing"}'
+        eval_time: 3660s
+        exp_samples:
+          - {labels: 'ALERTS{alertname="TidemarkDrainedLong", alertstate="firing", cause="drained", check="members", job="tidemark", node="n2", severity="warning"}', value: 1}
+
+  - name: a finding of all members alerts once, and names the namespace
+    interval: 15s
+    input_series:
+      - {series: 'tidemark_raft_leader_known{job="tidemark", node="n1"}', values: '1x300'}
+      - {series: 'tidemark_finding_active{cause="few_values", check="namespaces", job="tidemark", node="n1", subject="orders", tenant="acme", severity="warning"}', values: '1x40'}
+      - {series: 'tidemark_finding_active{cause="few_values", check="namespaces", job="tidemark", node="n2", subject="orders", tenant="acme", severity="warning"}', values: '1x40'}
+    alert_rule_test:
+      - alertname: TidemarkSequenceEndsSoon
+        eval_time: 6m
+        exp_alerts:
+          - exp_labels: {cause: few_values, check: namespaces, job: tidemark, subject: orders, tenant: acme, severity: warning}
+            exp_annotations:
+              summary: namespace orders of tenant acme is running out of values
+              action: "tidemark cluster findings gives the command that raises its max or widens its template, and tidemark namespace list what is left."
+
+  - name: a finding that pauses during an election still alerts
+    interval: 15s
+    input_series:
+      - {series: 'tidemark_raft_leader_known{job="tidemark", node="n1"}', values: '1x300'}
+      - {series: 'tidemark_finding_active{cause="rollback", check="rollback", job="tidemark", node="n1", severity="critical"}', values: '1x3 stale _ 1x20'}
+    promql_expr_test:
+      - expr: 'ALERTS{alertstate="firing"}'
+        eval_time: 2m
+        exp_samples: [{labels: 'ALERTS{alertname="TidemarkRollbackSuspected", alertstate="firing", cause="rollback", check="rollback", job="tidemark", severity="critical"}', value: 1}]
+
+  - name: open access, a single voter in a zone, and a member that other rules report are quiet
+    interval: 15s
+    input_series:
+      - {series: 'tidemark_raft_leader_known{job="tidemark", node="n1"}', values: '1x300'}
+      - {series: 'tidemark_raft_voters{job="tidemark", node="n1"}', values: '1x300'}
+      - {series: 'tidemark_finding_active{check="access", job="tidemark", node="n1", severity="warning"}', values: '1x300'}
+      - {series: 'tidemark_finding_active{cause="zone_majority", check="zones", job="tidemark", node="n1", severity="warning"}', values: '1x300'}
+      - {series: 'tidemark_finding_active{cause="down", check="members", job="tidemark", member="n2", node="n1", severity="warning"}', values: '1x300'}
+    promql_expr_test:
+      - {expr: 'ALERTS{alertstate="firing"}', eval_time: 30m, exp_samples: []}
+
+  - name: an issuer's clock and certificate, and a member whose checks hang
+    interval: 15s
+    input_series:
+      - {series: 'tidemark_raft_leader_known{job="tidemark", node="n1"}', values: '1x300'}
+      - {series: 'tidemark_node_info{job="tidemark", node="i1", role="issuer"}', values: '1x40'}
+      - {series: 'tidemark_clock_offset_seconds{job="tidemark", node="i1"}', values: '-20x40'}
+      - {series: 'tidemark_https_certificate_seconds{job="tidemark", node="i1"}', values: '86400x40'}
+      - {series: 'tidemark_findings_age_seconds{job="tidemark", node="n1"}', values: '0+15x40'}
+    promql_expr_test:
+      - expr: 'ALERTS{alertstate="firing"}'
+        eval_time: 6m
+        exp_samples:
+          - {labels: 'ALERTS{alertname="TidemarkClockOff", alertstate="firing", job="tidemark", node="i1", severity="warning"}', value: 1}
+          - {labels: 'ALERTS{alertname="TidemarkHttpsCertificateEndsSoon", alertstate="firing", job="tidemark", node="i1", severity="warning"}', value: 1}
+          - {labels: 'ALERTS{alertname="TidemarkFindingsStale", alertstate="firing", job="tidemark", node="n1", severity="warning"}', value: 1}

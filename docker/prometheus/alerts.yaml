@@ -1,5 +1,6 @@
 # Alerts for conditions that need an operator. Tested by alerts.test.yaml and availability.test.yaml.
 groups:
+  # What no finding covers: nodes that can't report, and rates over time.
   - name: tidemark
     rules:
       - alert: TidemarkNodeDown
@@ -41,15 +42,6 @@ groups:
           summary: "{{ $value }} of the voters report no metrics"
           action: "tidemark cluster status shows which; start them, or add them to the scrape targets."
 
-      - alert: TidemarkTwoVoters
-        # A rejoin removes the voter first, and adds it again when it has caught up.
-        expr: max(tidemark_raft_voters{job="tidemark"}) == 2
-        for: 15m
-        labels: {severity: warning}
-        annotations:
-          summary: "the cluster has only two voters: one failure stops all reservations"
-          action: "Finish the rejoin or replacement of the third voter, or add one with tidemark member add."
-
       - alert: TidemarkWrongPeer
         # DNS can be stale for a moment while a pod restarts.
         expr: rate(tidemark_peer_mismatches_total{job="tidemark"}[1m]) > 0
@@ -58,18 +50,6 @@ groups:
         annotations:
           summary: "peer requests from or to {{ $labels.node }} reach the wrong node"
           action: "Its log names both nodes; correct the DNS record or the port forwarding."
-
-      - alert: TidemarkLag
-        # Nodes are scraped one after the other, and a busy cluster commits thousands of entries in between.
-        # So what a node has applied is compared with what was committed a minute before.
-        expr: >-
-          scalar(max(tidemark_raft_commit_index{job="tidemark"} offset 1m))
-          - tidemark_raft_applied_index{job="tidemark"} > 1000
-        for: 1m
-        labels: {severity: warning}
-        annotations:
-          summary: "{{ $labels.node }} lacks {{ $value }} entries that were committed a minute ago"
-          action: "Look at its disk and its network."
 
       - alert: TidemarkRefillSlow
         expr: tidemark_refill_seconds{job="tidemark", outcome="granted", quantile="0.99"} > 0.5
@@ -93,30 +73,6 @@ groups:
           summary: "{{ $labels.node }} has too few IDs reserved to serve requests from memory"
           action: "See TidemarkRefillSlow; otherwise the load grew faster than reservations: spread it over more nodes."
 
-      - alert: TidemarkSequenceEndsSoon
-        expr: tidemark_sequence_exhaustion_seconds{job="tidemark"} < 7 * 86400
-        for: 5m
-        labels: {severity: warning}
-        annotations:
-          summary: "a sequence will be exhausted in {{ $value | humanizeDuration }} at the current rate"
-          action: "tidemark namespace list shows which; raise its max or widen its template before it is exhausted."
-
-      - alert: TidemarkNamespaceBlocked
-        expr: max by (cause) (tidemark_namespaces_blocked{job="tidemark"}) > 0
-        for: 1m
-        labels: {severity: critical}
-        annotations:
-          summary: "{{ $value }} namespaces can't issue IDs, because they are {{ $labels.cause }}"
-          action: "tidemark cluster findings names them, with the command that raises the max or ends the hold."
-
-      - alert: TidemarkLayoutEndsSoon
-        expr: tidemark_layout_exhaustion_seconds{job="tidemark"} < 365 * 86400
-        for: 5m
-        labels: {severity: warning}
-        annotations:
-          summary: "an ID layout in use will be exhausted in {{ $value | humanizeDuration }}"
-          action: "Move to another kind of ID; another snowflake layout can repeat old IDs: docs/reference/id-layouts.md."
-
       - alert: TidemarkClockRefused
         # A start is refused once or twice, before a majority has reported its clocks.
         expr: sum by (node) (rate(tidemark_clock_refusals_total{job="tidemark"}[1m])) > 0.1
@@ -126,30 +82,6 @@ groups:
           summary: "the cluster refuses the clock of {{ $labels.node }}"
           action: "Set its clock right and look at its time synchronisation; tidemark check clock."
 
-      - alert: TidemarkClockOff
-        expr: abs(tidemark_clock_offset_seconds{job="tidemark"}) > 10
-        for: 1m
-        labels: {severity: warning}
-        annotations:
-          summary: "the clock of {{ $labels.node }} is {{ $value }} s off"
-          action: "Look at its time synchronisation; tidemark check clock."
-
-      - alert: TidemarkTimeHeld
-        expr: max(tidemark_time_held{job="tidemark"}) == 1
-        for: 30s
-        labels: {severity: critical}
-        annotations:
-          summary: "most clocks have jumped ahead, so replicated time is held and changes are refused"
-          action: "Correct the clocks. Only if they are right: tidemark cluster time accept."
-
-      - alert: TidemarkTimeAhead
-        expr: quantile(0.5, tidemark_clock_offset_seconds{job="tidemark"}) < -60
-        for: 1m
-        labels: {severity: critical}
-        annotations:
-          summary: "replicated time is ahead of most clocks, so dates are wrong and leases don't expire"
-          action: "Correct the clocks if they are behind; tidemark cluster findings."
-
       - alert: TidemarkBackupOld
         # Twice the default interval of scheduled backups. Never fires if none are scheduled.
         expr: min(tidemark_backup_age_seconds{job="tidemark"}) > 12 * 3600
@@ -158,156 +90,6 @@ groups:
         annotations:
           summary: "the newest backup is {{ $value | humanizeDuration }} old"
           action: "Look for 'backup' in the logs, and at the disk of backup.dir."
-
-      - alert: TidemarkArchiveBehind
-        # Only the leader reports a lag. Leaders that can't write hand over, so the rule looks back and names no node.
-        expr: max(max_over_time(tidemark_archive_lag_seconds{job="tidemark"}[1m])) > 10
-        for: 5m
-        labels: {severity: warning}
-        annotations:
-          summary: "the archive is behind, so a restore would lose the latest changes"
-          action: "tidemark archive status shows the store's error; docs/operations/archive.md, When the store is down."
-
-      - alert: TidemarkArchiveOff
-        expr: >-
-          max(tidemark_archive_configured{job="tidemark"}) == 1
-          and min(tidemark_archive_mode{job="tidemark", mode="off"}) == 1
-        for: 15m
-        labels: {severity: warning}
-        annotations:
-          summary: "the archive is configured but off, so nothing is archived"
-          action: "Run tidemark archive enable, or remove the archive setting; docs/operations/archive.md."
-
-      - alert: TidemarkArchiveUnrestorable
-        expr: max(max_over_time(tidemark_archive_unrestorable{job="tidemark"}[1m])) == 1
-        for: 2m
-        labels: {severity: critical}
-        annotations:
-          summary: "the leader knows of no base that a restore could start from"
-          action: "Take a backup. tidemark archive status shows the error; docs/operations/archive.md, When an object is damaged."
-
-      - alert: TidemarkArchiveUnwritable
-        expr: max by (node) (tidemark_archive_unwritable{job="tidemark"}) == 1
-        for: 5m
-        labels: {severity: warning}
-        annotations:
-          summary: "{{ $labels.node }} can't write the archive, so it can't take over as the leader"
-          action: "tidemark cluster findings shows the error; docs/operations/archive.md, When a voter cannot write."
-
-      - alert: TidemarkArchiveDamaged
-        expr: max(tidemark_archive_damaged{job="tidemark"}) == 1
-        for: 1m
-        labels: {severity: warning}
-        annotations:
-          summary: "an object of the archive was missing or corrupt"
-          action: "The leader writes a new base. Find out what changed the object; docs/operations/archive.md, When an object is damaged."
-
-      - alert: TidemarkArchiveBaseOld
-        expr: max(max_over_time(tidemark_archive_base_age_seconds{job="tidemark"}[1m])) > 36 * 3600
-        for: 15m
-        labels: {severity: warning}
-        annotations:
-          summary: "the archive's daily base is overdue, so restores get slower and nothing is pruned"
-          action: "tidemark archive status shows the upload or its error."
-
-      - alert: TidemarkArchiveBlocksRequests
-        expr: >-
-          max(max_over_time(tidemark_archive_lag_seconds{job="tidemark"}[30s])) > 2
-          and max(tidemark_archive_mode{job="tidemark", mode="sync"}) == 1
-        for: 1m
-        labels: {severity: critical}
-        annotations:
-          summary: "the archive is behind in the mode sync, so requests fail"
-          action: "Repair the store, or force the mode async: docs/operations/archive.md, When the store is down."
-
-      - alert: TidemarkCertificateEndsSoon
-        # Covers the CAs too. Never fires without peer TLS.
-        expr: tidemark_peer_certificate_seconds{job="tidemark"} < 30 * 86400
-        for: 5m
-        labels: {severity: warning}
-        annotations:
-          summary: "the peer certificate of {{ $labels.node }}, or one of its CAs, expires in {{ $value | humanizeDuration }}"
-          action: "Renew it, without a restart: docs/operations/tls.md, Renew certificates."
-
-      - alert: TidemarkDiskFull
-        expr: >-
-          tidemark_disk_usable_bytes{job="tidemark"} / tidemark_disk_total_bytes{job="tidemark"} < 0.15
-        for: 1m
-        labels: {severity: critical}
-        annotations:
-          summary: "{{ $labels.node }} has {{ $value | humanizePercentage }} of its disk left; it halts on a full one"
-          action: "Free disk space; see docs/operations/storage.md, Disk space."
-
-      - alert: TidemarkMapFull
-        expr: tidemark_map_used_bytes{job="tidemark"} / tidemark_map_max_bytes{job="tidemark"} > 0.8
-        for: 1m
-        labels: {severity: critical}
-        annotations:
-          summary: "the live store of {{ $labels.node }} takes {{ $value | humanizePercentage }} of its map"
-          action: "Restart the node to rebuild its live store; see docs/operations/storage.md, When the state is full."
-
-      - alert: TidemarkStateFull
-        expr: tidemark_state_rows{job="tidemark"} / tidemark_state_rows_max{job="tidemark"} > 0.7
-        for: 1m
-        labels: {severity: warning}
-        annotations:
-          summary: "the state has {{ $value | humanizePercentage }} of its rows; from 80 % on new rows are refused"
-          action: "Stop creating namespaces; deleting them frees no rows. See docs/operations/storage.md, When the state is full."
-
-      - alert: TidemarkHistoryMismatch
-        expr: tidemark_history_mismatches{job="tidemark"} > 0
-        labels: {severity: critical}
-        annotations:
-          summary: "the history of {{ $labels.node }} differs from that of {{ $value }} other members"
-          action: "tidemark check quorum names them; see docs/operations/monitoring.md, Comparing replicas."
-
-      - alert: TidemarkRollbackSuspected
-        # Only the leader reports it, so the rule looks back across a change of leader.
-        expr: max(max_over_time(tidemark_rollback_suspected{job="tidemark"}[1m])) == 1
-        for: 2m
-        labels: {severity: critical}
-        annotations:
-          summary: "the cluster's state may be older than its archive, so IDs could repeat"
-          action: "tidemark cluster findings gives the cause; see docs/operations/rollback.md."
-
-      - alert: TidemarkTableFull
-        expr: >-
-          max by (table) (
-            tidemark_state_table_rows{job="tidemark", table!="events"}
-            / (tidemark_state_table_rows_max{job="tidemark"} > 0)) > 0.7
-        for: 1m
-        labels: {severity: warning}
-        annotations:
-          summary: "table {{ $labels.table }} has {{ $value | humanizePercentage }} of its rows; from 80 % on new rows are refused"
-          action: "Remove what is unused, or raise the limit if tidemark cluster limits set can; see docs/operations/limits.md, Show and change the limits."
-
-      - alert: TidemarkCompensationDead
-        expr: max(tidemark_compensations_dead{job="tidemark"}) > 0
-        for: 1m
-        labels: {severity: warning}
-        annotations:
-          summary: "{{ $value }} steps of transactions could not be undone"
-          action: "tidemark saga list --state dead; docs/guides/compensations.md, If a receiver fails."
-
-      - alert: TidemarkDrainedLong
-        expr: tidemark_draining{job="tidemark"} == 1
-        for: 1h
-        labels: {severity: warning}
-        annotations:
-          summary: "{{ $labels.node }} has been drained for an hour"
-          action: "tidemark node undrain {{ $labels.node }}"
-
-      - alert: TidemarkZoneHoldsMajority
-        # Half is enough, because the other half is no majority. Never fires without zones.
-        expr: >-
-          count by (zone) (max by (zone, node) (tidemark_node_info{job="tidemark", role="member", zone!=""})
-          and on (node) tidemark_raft_voter{job="tidemark"} == 1)
-          >= scalar(max(tidemark_raft_voters{job="tidemark"}) >= 3) / 2
-        for: 15m
-        labels: {severity: warning}
-        annotations:
-          summary: "zone {{ $labels.zone }} holds {{ $value }} voters: its loss would stop all reservations"
-          action: "Move a voter to another zone; see docs/operations/zones.md."
 
       - alert: TidemarkLeaderOutsideZone
         # Never fires without a preferred leader zone.
@@ -366,38 +148,6 @@ groups:
           summary: "a tenth of the fsyncs of {{ $labels.node }} take over {{ $value | humanizeDuration }}"
           action: "Look at its disk, and at what else writes to it."
 
-      - alert: TidemarkNodeSlow
-        expr: avg_over_time(tidemark_slow{job="tidemark"}[5m]) > 0.5
-        for: 5m
-        labels: {severity: warning}
-        annotations:
-          summary: "{{ $labels.node }} takes over 200 ms to write or apply most entries"
-          action: "Look at its disk and CPU."
-
-      - alert: TidemarkNetworkSlow
-        expr: avg_over_time(tidemark_peer_late_ratio{job="tidemark"}[5m]) > 0.1
-        for: 5m
-        labels: {severity: warning}
-        annotations:
-          summary: "{{ $value | humanizePercentage }} of the responses to {{ $labels.node }} are late, even on its best link"
-          action: "Look for packet loss or a lack of CPU on that node; tidemark cluster findings."
-
-      - alert: TidemarkNetworkBroken
-        expr: tidemark_peer_broken_ratio{job="tidemark"} > 0.5
-        for: 1m
-        labels: {severity: warning}
-        annotations:
-          summary: "most members can't connect to {{ $labels.node }}, or large packets between them are lost"
-          action: "Look at its firewall and its MTU; tidemark cluster findings."
-
-      - alert: TidemarkSnapshotStalled
-        expr: tidemark_snapshot_stalled_seconds{job="tidemark"} >= 15
-        for: 1m
-        labels: {severity: warning}
-        annotations:
-          summary: "{{ $labels.node }} has made no progress in writing a snapshot for {{ $value | humanizeDuration }}"
-          action: "Look at its disk. Its log and its live store grow until the snapshot is written."
-
       - alert: TidemarkCommitSlow
         expr: histogram_quantile(0.5, rate(tidemark_commit_seconds_bucket{job="tidemark"}[5m])) > 0.5
         for: 5m
@@ -446,15 +196,6 @@ groups:
           summary: "{{ $labels.node }} uses {{ $value | humanizePercentage }} of its limit of open files"
           action: "Raise the limit (ulimit -n, LimitNOFILE), and restart the node."
 
-      - alert: TidemarkHttpsCertificateEndsSoon
-        # ACME clients usually renew with 30 days left. Never fires without HTTPS.
-        expr: tidemark_https_certificate_seconds{job="tidemark"} < 14 * 86400
-        for: 5m
-        labels: {severity: warning}
-        annotations:
-          summary: "the HTTPS certificate of {{ $labels.node }}, or one of its CAs, expires in {{ $value | humanizeDuration }}"
-          action: "Replace its certificate and key files, which it reloads within a minute."
-
       - alert: TidemarkEventsNotShipped
         # One working shipper for a target is enough. The range covers a pod that is no longer scraped.
         expr: >-
@@ -467,22 +208,303 @@ groups:
           summary: "the shipper is down or more than 2 minutes behind, or audit events expired before it shipped them"
           action: "Read the log of tidemark ship; see docs/guides/shipping-events.md#monitor-the-shipper."
 
-      - alert: TidemarkApiKeyEndsSoon
-        expr: min by (tenant) (tidemark_api_key_expiry_seconds{job="tidemark"}) < 7 * 86400
-        for: 5m
+      - alert: TidemarkFindingsStale
+        expr: tidemark_findings_age_seconds{job="tidemark"} > 120
+        for: 1m
         labels: {severity: warning}
         annotations:
-          summary: "an API key of tenant {{ $labels.tenant }} expires in {{ $value | humanizeDuration }}"
+          summary: "{{ $labels.node }} has not completed its checks for {{ $value | humanizeDuration }}, so alerts may be missing or outdated"
+          action: "Look at its disk and its log."
+
+  # Members judge the cluster, and these rules pass on their findings with the findings' severity.
+  # A rule looks back if its finding pauses during an election, or comes and goes.
+  - name: tidemark-findings
+    rules:
+      # Every member reports the same findings. Here, node is the one that a finding is about.
+      - record: tidemark:finding
+        expr: >-
+          max without (member) (label_replace(
+          max by (check, cause, severity, member, tenant, subject) (tidemark_finding_active{job="tidemark"}),
+          "node", "$1", "member", "(.*)"))
+        labels: {job: tidemark}
+
+      - alert: TidemarkFinding
+        # All that have no rule of their own, except that access control is off.
+        expr: tidemark:finding{job="tidemark", cause="", check!="access"}
+        for: 5m
+        labels: {severity: "{{ $labels.severity }}"}
+        annotations:
+          summary: "the check {{ $labels.check }} has found a problem"
+          action: "tidemark cluster findings describes it, and says what to do."
+
+      - alert: TidemarkTwoVoters
+        # A rejoin removes the voter first, and adds it again when it has caught up.
+        expr: tidemark:finding{job="tidemark", cause="two_voters"}
+        for: 15m
+        labels: {severity: "{{ $labels.severity }}"}
+        annotations:
+          summary: "the cluster has only two voters: one failure stops all reservations"
+          action: "Finish the rejoin or replacement of the third voter, or add one with tidemark member add."
+
+      - alert: TidemarkLag
+        expr: tidemark:finding{job="tidemark", cause="lag"}
+        for: 1m
+        labels: {severity: "{{ $labels.severity }}"}
+        annotations:
+          summary: "{{ $labels.node }} is far behind the log"
+          action: "Look at its disk and its network."
+
+      - alert: TidemarkSequenceEndsSoon
+        # Beyond ten namespaces, one alert without a name stands for the rest.
+        expr: tidemark:finding{job="tidemark", cause="few_values"}
+        for: 5m
+        labels: {severity: "{{ $labels.severity }}"}
+        annotations:
+          summary: "{{ if $labels.subject }}namespace {{ $labels.subject }} of tenant {{ $labels.tenant }}{{ else }}another namespace{{ end }} is running out of values"
+          action: "tidemark cluster findings gives the command that raises its max or widens its template, and tidemark namespace list what is left."
+
+      - alert: TidemarkNamespaceBlocked
+        expr: tidemark:finding{job="tidemark", cause=~"exhausted|held"}
+        for: 1m
+        labels: {severity: "{{ $labels.severity }}"}
+        annotations:
+          summary: "{{ if $labels.subject }}namespace {{ $labels.subject }} of tenant {{ $labels.tenant }}{{ else }}another namespace{{ end }} can't issue IDs, because it is {{ $labels.cause }}"
+          action: "tidemark cluster findings gives the command that raises the max or ends the hold."
+
+      - alert: TidemarkLayoutEndsSoon
+        expr: tidemark:finding{job="tidemark", cause="layout_ends"}
+        for: 5m
+        labels: {severity: "{{ $labels.severity }}"}
+        annotations:
+          summary: "{{ if $labels.subject }}namespace {{ $labels.subject }} of tenant {{ $labels.tenant }}{{ else }}another namespace{{ end }} is running out of time bits"
+          action: "Move to another kind of ID; another snowflake layout can repeat old IDs: docs/reference/id-layouts.md."
+
+      - alert: TidemarkClockOff
+        # Issuers have no findings of their own.
+        expr: >-
+          tidemark:finding{job="tidemark", cause="clock_off"}
+          or on (node) label_replace(abs(tidemark_clock_offset_seconds{job="tidemark"}) > 10
+          and on (node) tidemark_node_info{job="tidemark", role="issuer"},
+          "severity", "warning", "", "")
+        for: 1m
+        labels: {severity: "{{ $labels.severity }}"}
+        annotations:
+          summary: "the clock of {{ $labels.node }} is off"
+          action: "Look at its time synchronisation; tidemark check clock."
+
+      - alert: TidemarkTimeHeld
+        expr: tidemark:finding{job="tidemark", cause="time_held"}
+        for: 30s
+        labels: {severity: "{{ $labels.severity }}"}
+        annotations:
+          summary: "most clocks have jumped ahead, so replicated time is held and changes are refused"
+          action: "Correct the clocks. Only if they are right: tidemark cluster time accept."
+
+      - alert: TidemarkTimeAhead
+        expr: tidemark:finding{job="tidemark", cause="time_ahead"}
+        for: 1m
+        labels: {severity: "{{ $labels.severity }}"}
+        annotations:
+          summary: "replicated time is ahead of most clocks, so dates are wrong and leases don't expire"
+          action: "Correct the clocks if they are behind; tidemark cluster findings."
+
+      - alert: TidemarkArchiveBehind
+        expr: max_over_time(tidemark:finding{job="tidemark", cause="archive_behind"}[1m])
+        for: 3m
+        labels: {severity: "{{ $labels.severity }}"}
+        annotations:
+          summary: "the archive is behind, so a restore would lose the latest changes"
+          action: "tidemark archive status shows the store's error; docs/operations/archive.md, When the store is down."
+
+      - alert: TidemarkArchiveOff
+        expr: max_over_time(tidemark:finding{job="tidemark", cause="archive_off"}[1m])
+        for: 15m
+        labels: {severity: "{{ $labels.severity }}"}
+        annotations:
+          summary: "the archive is configured but off, so nothing is archived"
+          action: "Run tidemark archive enable, or remove the archive setting; docs/operations/archive.md."
+
+      - alert: TidemarkArchiveUnrestorable
+        expr: max_over_time(tidemark:finding{job="tidemark", cause="archive_unrestorable"}[1m])
+        for: 2m
+        labels: {severity: "{{ $labels.severity }}"}
+        annotations:
+          summary: "the leader knows of no base that a restore could start from"
+          action: "Take a backup. tidemark archive status shows the error; docs/operations/archive.md, When an object is damaged."
+
+      - alert: TidemarkArchiveUnwritable
+        expr: max_over_time(tidemark:finding{job="tidemark", cause="archive_unwritable"}[1m])
+        for: 5m
+        labels: {severity: "{{ $labels.severity }}"}
+        annotations:
+          summary: "{{ $labels.node }} can't write the archive, so it can't take over as the leader"
+          action: "tidemark cluster findings shows the error; docs/operations/archive.md, When a voter cannot write."
+
+      - alert: TidemarkArchiveDamaged
+        expr: tidemark:finding{job="tidemark", cause="archive_damaged"}
+        for: 1m
+        labels: {severity: "{{ $labels.severity }}"}
+        annotations:
+          summary: "an object of the archive was missing or corrupt"
+          action: "The leader writes a new base. Find out what changed the object; docs/operations/archive.md, When an object is damaged."
+
+      - alert: TidemarkArchiveBaseOld
+        expr: max_over_time(tidemark:finding{job="tidemark", cause="archive_base_old"}[1m])
+        for: 15m
+        labels: {severity: "{{ $labels.severity }}"}
+        annotations:
+          summary: "the archive's daily base is overdue, so restores get slower and nothing is pruned"
+          action: "tidemark archive status shows the upload or its error."
+
+      - alert: TidemarkArchiveBlocksRequests
+        expr: max_over_time(tidemark:finding{job="tidemark", cause="archive_blocks"}[30s])
+        for: 1m
+        labels: {severity: "{{ $labels.severity }}"}
+        annotations:
+          summary: "the archive is behind in the mode sync, so requests fail"
+          action: "Repair the store, or force the mode async: docs/operations/archive.md, When the store is down."
+
+      - alert: TidemarkCertificateEndsSoon
+        expr: tidemark:finding{job="tidemark", cause="peer_certificate"}
+        for: 5m
+        labels: {severity: "{{ $labels.severity }}"}
+        annotations:
+          summary: "the peer certificate of {{ $labels.node }}, or one of its CAs, expires soon"
+          action: "Renew it, without a restart: docs/operations/tls.md, Renew certificates."
+
+      - alert: TidemarkDiskFull
+        expr: tidemark:finding{job="tidemark", cause="disk_full"}
+        for: 1m
+        labels: {severity: "{{ $labels.severity }}"}
+        annotations:
+          summary: "the disk of {{ $labels.node }} is nearly full; it halts on a full one"
+          action: "Free disk space; see docs/operations/storage.md, Disk space."
+
+      - alert: TidemarkMapFull
+        expr: tidemark:finding{job="tidemark", cause="map_full"}
+        for: 1m
+        labels: {severity: "{{ $labels.severity }}"}
+        annotations:
+          summary: "the live store of {{ $labels.node }} has nearly filled its map"
+          action: "Restart the node to rebuild its live store; see docs/operations/storage.md, When the state is full."
+
+      - alert: TidemarkStateFull
+        expr: tidemark:finding{job="tidemark", cause="state_full"}
+        for: 1m
+        labels: {severity: "{{ $labels.severity }}"}
+        annotations:
+          summary: "the state is near the limit at which new rows are refused"
+          action: "Stop creating namespaces; deleting them frees no rows. See docs/operations/storage.md, When the state is full."
+
+      - alert: TidemarkHistoryMismatch
+        expr: tidemark:finding{job="tidemark", cause="history_mismatch"}
+        labels: {severity: "{{ $labels.severity }}"}
+        annotations:
+          summary: "the history of {{ $labels.node }} differs from that of other members"
+          action: "tidemark check quorum names them; see docs/operations/monitoring.md, Comparing replicas."
+
+      - alert: TidemarkRollbackSuspected
+        expr: max_over_time(tidemark:finding{job="tidemark", cause="rollback"}[1m])
+        for: 2m
+        labels: {severity: "{{ $labels.severity }}"}
+        annotations:
+          summary: "the cluster's state may be older than its archive, so IDs could repeat"
+          action: "tidemark cluster findings gives the cause; see docs/operations/rollback.md."
+
+      - alert: TidemarkTableFull
+        expr: tidemark:finding{job="tidemark", cause="table_full"}
+        for: 1m
+        labels: {severity: "{{ $labels.severity }}"}
+        annotations:
+          summary: "the cluster is near its limit of {{ $labels.subject }}"
+          action: "Remove what is unused, or raise the limit if tidemark cluster limits set can; see docs/operations/limits.md, Show and change the limits."
+
+      - alert: TidemarkCompensationDead
+        expr: tidemark:finding{job="tidemark", cause="dead_letters"}
+        for: 1m
+        labels: {severity: "{{ $labels.severity }}"}
+        annotations:
+          summary: "steps of transactions could not be undone"
+          action: "tidemark saga list --state dead; docs/guides/compensations.md, If a receiver fails."
+
+      - alert: TidemarkDrainedLong
+        expr: tidemark:finding{job="tidemark", cause="drained"}
+        for: 1h
+        labels: {severity: "{{ $labels.severity }}"}
+        annotations:
+          summary: "{{ $labels.node }} has been drained for an hour"
+          action: "tidemark node undrain {{ $labels.node }}"
+
+      - alert: TidemarkZoneHoldsMajority
+        # Fewer voters survive the loss of no zone anyway.
+        expr: >-
+          max_over_time(tidemark:finding{job="tidemark", cause="zone_majority"}[1m])
+          and on () max(tidemark_raft_voters{job="tidemark"}) >= 3
+        for: 15m
+        labels: {severity: "{{ $labels.severity }}"}
+        annotations:
+          summary: "the loss of one zone would stop all reservations"
+          action: "Move a voter to another zone; see docs/operations/zones.md."
+
+      - alert: TidemarkNodeSlow
+        expr: max_over_time(tidemark:finding{job="tidemark", cause="slow"}[1m])
+        for: 5m
+        labels: {severity: "{{ $labels.severity }}"}
+        annotations:
+          summary: "{{ $labels.node }} is slow to write or apply entries"
+          action: "Look at its disk and CPU."
+
+      - alert: TidemarkNetworkSlow
+        expr: max_over_time(tidemark:finding{job="tidemark", cause="network_slow"}[1m])
+        for: 5m
+        labels: {severity: "{{ $labels.severity }}"}
+        annotations:
+          summary: "many responses between members are late"
+          action: "Look for packet loss or a lack of CPU; tidemark cluster findings names the members."
+
+      - alert: TidemarkNetworkBroken
+        expr: tidemark:finding{job="tidemark", cause="network_broken"}
+        for: 1m
+        labels: {severity: "{{ $labels.severity }}"}
+        annotations:
+          summary: "members can't connect to each other, or large packets between them are lost"
+          action: "Look at the firewall and the MTU; tidemark cluster findings names the members."
+
+      - alert: TidemarkSnapshotStalled
+        expr: tidemark:finding{job="tidemark", cause="snapshot_stalled"}
+        for: 1m
+        labels: {severity: "{{ $labels.severity }}"}
+        annotations:
+          summary: "{{ $labels.node }} makes no progress in writing a snapshot"
+          action: "Look at its disk. Its log and its live store grow until the snapshot is written."
+
+      - alert: TidemarkHttpsCertificateEndsSoon
+        # Issuers have no findings of their own.
+        expr: >-
+          tidemark:finding{job="tidemark", cause="https_certificate"}
+          or label_replace(tidemark_https_certificate_seconds{job="tidemark"} < 14 * 86400
+          and on (node) tidemark_node_info{job="tidemark", role="issuer"},
+          "severity", "warning", "", "")
+        for: 5m
+        labels: {severity: "{{ $labels.severity }}"}
+        annotations:
+          summary: "the HTTPS certificate of {{ $labels.node }}, or one of its CAs, expires soon"
+          action: "Replace its certificate and key files, which it reloads within a minute."
+
+      - alert: TidemarkApiKeyEndsSoon
+        expr: tidemark:finding{job="tidemark", cause="key_ends"}
+        for: 5m
+        labels: {severity: "{{ $labels.severity }}"}
+        annotations:
+          summary: "an API key of tenant {{ $labels.tenant }} expires soon"
           action: "tidemark key list --tenant {{ $labels.tenant }} shows which; give its users a new key, and then revoke it."
 
       - alert: TidemarkQuotaNearLimit
-        expr: >-
-          max by (tenant, quota)
-          (tidemark_tenant_quota_used{job="tidemark"} / tidemark_tenant_quota_max{job="tidemark"}) > 0.9
+        expr: tidemark:finding{job="tidemark", cause="quota"}
         for: 5m
-        labels: {severity: warning}
+        labels: {severity: "{{ $labels.severity }}"}
         annotations:
-          summary: "tenant {{ $labels.tenant }} has used {{ $value | humanizePercentage }} of its quota {{ $labels.quota }}"
+          summary: "tenant {{ $labels.tenant }} has nearly used up its quota {{ $labels.subject }}"
           action: "If it needs more, raise the quota with tidemark tenant put."
 
   # The objective is that 99.99 % of the requests succeed in 30 days; see docs/operations/monitoring.md, Availability.

@@ -149,7 +149,8 @@ function valuesLeft({ nearest_end: end }) {
 export function exhaustion({ nearest_end: end }) {
   const at = end?.exhausted_at;
   if (end?.severity === 'critical') return badge('exhausted', 'bad');
-  if (end?.severity === 'warning') return html`<span class="badge warning">${at ? relativeTime(at) : 'few left'}</span>`;
+  if (end?.severity === 'warning')
+    return html`<span class="badge warning">${at ? relativeTime(at) : 'few left'}</span>`;
   if (!at) return NONE;
   return Date.parse(at) - Date.now() < NEVER_MILLIS ? relativeTime(at) : 'in over 1,000 years';
 }

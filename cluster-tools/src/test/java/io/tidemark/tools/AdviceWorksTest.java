@@ -83,7 +83,9 @@ final class AdviceWorksTest {
     generate(name, "--count 95");
   }
 
-  /** These findings share a scan that is reused for seconds, so they are provoked together. */
+  /**
+   * Some of these findings share a scan that is reused for seconds, so all are provoked at once.
+   */
   @Test
   @Order(1)
   void findingsAboutNamespacesKeysAndQuotasGoAway() throws IOException {
@@ -96,6 +98,10 @@ final class AdviceWorksTest {
     nearlyFull("opaque", "template=O{opaque:2}");
     sequence("empty", "mode=monotonic template=E{seq:1}");
     generate("empty", "--count 9");
+    for (int i = 0; i < 10; i++) {
+      sequence("full-" + i, "mode=monotonic max=1");
+      generate("full-" + i, "");
+    }
     sequence("new-year", "mode=gapless template=N{date:YYYYMMdd}-{seq:4}");
     sequence("old-year", "mode=gapless template=Y{date:YYYYMMdd}-{seq:4}");
     generate("old-year", "--ref 1");
@@ -112,12 +118,16 @@ final class AdviceWorksTest {
 
     Path monitor = directory.resolve("monitor.key");
     node.ok("key create --role monitor --save " + monitor);
-    JsonNode unnamed =
+    JsonNode monitored =
         ApiJson.MAPPER
             .readTree(node.run(monitor, "cluster findings -o json").out())
             .path("findings");
-    JsonNode counted = about(unnamed.valueStream().toList(), "1 namespace is out").getFirst();
+    JsonNode counted =
+        about(monitored.valueStream().toList(), "1 more namespace is out").getFirst();
     assertTrue(node.outputOf(counted).contains("Namespace empty"));
+    for (int i = 0; i < 10; i++) {
+      node.ok("namespace delete full-%d --yes%s".formatted(i, SHOP));
+    }
     node.follow(found.get("by-max"), "NEW_MAX", "9999");
     node.follow(found.get("by-width"));
     node.follow(found.get("by-length"), "NEW_MAX_LENGTH", "6");

@@ -32,7 +32,7 @@ final class AlertsPageTest {
       <!-- AlertsPageTest generates this page from docker/prometheus/alerts.yaml. -->
 
       These are the alerts of [alerts.yaml](../../docker/prometheus/alerts.yaml), which has the condition of each. [Monitoring](monitoring.md#alerts) describes how to load them.
-      In a notification, actual values replace placeholders such as NODE, N and DURATION.
+      In a notification, actual values replace placeholders such as NODE, N and DURATION. An alert for a [finding](../reference/cluster-api.md#findings) has its severity.
       """;
 
   private static final Member.Start NEVER_STARTED =
@@ -41,6 +41,8 @@ final class AlertsPageTest {
       };
 
   private static final Pattern LABEL = Pattern.compile("\\{\\{ \\$labels\\.(\\w+) }}");
+  private static final Pattern FALLBACK =
+      Pattern.compile("\\{\\{ if [^}]*}}(.*?)\\{\\{ else }}.*?\\{\\{ end }}");
   private static final Pattern ALERT = Pattern.compile("Tidemark[A-Z]\\w+");
 
   /** A page of the manual, with an optional anchor, or a comma and a heading. */
@@ -80,7 +82,8 @@ final class AlertsPageTest {
     """
         .formatted(
             text(rule, "/alert"),
-            capitalized(text(rule, "/labels/severity")),
+            capitalized(
+                text(rule, "/labels/severity").replace("{{ $labels.severity }}", "finding")),
             capitalized(markdown(text(rule, "/annotations/summary"))),
             markdown(text(rule, "/annotations/action")));
   }
@@ -98,7 +101,7 @@ final class AlertsPageTest {
   private static String markdown(String annotation) {
     String text =
         LABEL
-            .matcher(annotation)
+            .matcher(FALLBACK.matcher(annotation).replaceAll("$1"))
             .replaceAll(label -> label.group(1).toUpperCase(Locale.ROOT))
             .replace("{{ $value | humanizeDuration }}", "DURATION")
             .replace("{{ $value | humanizePercentage }}", "N %")

@@ -40,7 +40,7 @@ final class ArchiveFindings {
       if (configured) {
         found.add(
             Severity.WARNING,
-            CHECK,
+            Condition.ARCHIVE_OFF,
             null,
             "The archive is configured but off, so nothing is archived",
             Remedy.run(
@@ -61,7 +61,7 @@ final class ArchiveFindings {
     if (voter.archiveFault() != null && !hasOtherFinding(found, voter.name(), status.writer())) {
       found.add(
           Severity.WARNING,
-          CHECK,
+          Condition.ARCHIVE_UNWRITABLE,
           voter.name(),
           "%s can't write the archive: %s".formatted(voter.name(), voter.archiveFault()),
           "Check its archive settings, its credentials, and its mount or network. Without a voter"
@@ -86,7 +86,7 @@ final class ArchiveFindings {
     if (writer.damage() != null) {
       found.add(
           Severity.WARNING,
-          CHECK,
+          Condition.ARCHIVE_DAMAGED,
           null,
           "The archive was damaged, and has been repaired: " + writer.damage(),
           "Make sure that no lifecycle rule or other program changes or deletes its objects");
@@ -95,7 +95,7 @@ final class ArchiveFindings {
     if (age.compareTo(BASE_AGE_MAX) > 0) {
       found.add(
           Severity.WARNING,
-          CHECK,
+          Condition.ARCHIVE_BASE_OLD,
           null,
           "The archive's daily base backup is %d hours old".formatted(age.toHours()),
           FOLLOW);
@@ -105,7 +105,12 @@ final class ArchiveFindings {
   private static void addProgress(FindingList found, ArchiveReport report) {
     ArchiveProgress writer = report.writer();
     if (writer == null) {
-      found.add(Severity.WARNING, CHECK, null, "No leader reports on the archive", FOLLOW);
+      found.add(
+          Severity.WARNING,
+          Condition.ARCHIVE_BEHIND,
+          null,
+          "No leader reports on the archive",
+          FOLLOW);
       return;
     }
     long lag = writer.lagMillis();
@@ -124,7 +129,7 @@ final class ArchiveFindings {
     if (report.mode().equals(ArchiveMode.SYNC.word()) && lag > SYNC_LAG_CRITICAL_MILLIS) {
       found.add(
           Severity.CRITICAL,
-          CHECK,
+          Condition.ARCHIVE_BLOCKS,
           null,
           summary,
           Remedy.run(
@@ -135,7 +140,7 @@ final class ArchiveFindings {
           lag > LAG_CRITICAL_MILLIS || (writer.error() != null && !report.restorable())
               ? Severity.CRITICAL
               : Severity.WARNING,
-          CHECK,
+          report.restorable() ? Condition.ARCHIVE_BEHIND : Condition.ARCHIVE_UNRESTORABLE,
           null,
           summary,
           writer.error() == null

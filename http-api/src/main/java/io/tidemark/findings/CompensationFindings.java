@@ -23,7 +23,7 @@ final class CompensationFindings {
       found.addAbout(
           Subject.compensations(Phase.DEAD),
           Severity.WARNING,
-          CHECK,
+          Condition.DEAD_LETTERS,
           "Dead letters, whose steps are not undone: " + state.deadLetters(),
           found.needingQuorum(
               "Fix the destination, and retry or dismiss each one. To find them",

@@ -9,6 +9,7 @@ import io.tidemark.http.api.cluster.Findings;
 import io.tidemark.http.api.cluster.Findings.Severity;
 import io.tidemark.http.api.cluster.LimitsReport;
 import io.tidemark.http.api.cluster.Member;
+import io.tidemark.node.NodeServices;
 import io.tidemark.node.cluster.peer.CertificateValidity;
 import io.tidemark.node.cluster.peer.NodeTraffic;
 import io.tidemark.node.operate.ClusterObservation.Overview;
@@ -17,8 +18,12 @@ import io.tidemark.node.recovery.archive.HistoryStatus;
 import io.tidemark.node.recovery.archive.admin.ArchiveService;
 import io.tidemark.node.service.ClockOffset;
 import io.tidemark.node.service.request.Caller;
+import io.tidemark.node.service.request.ProblemException;
+import java.time.Duration;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -32,6 +37,9 @@ public final class Diagnosis {
       new Thresholds(ClusterChecks.CLOCK_WARNING, ClusterChecks.CLOCK_CRITICAL);
   private static final Thresholds FULL =
       new Thresholds(ClusterChecks.DISK_WARNING, ClusterChecks.DISK_CRITICAL);
+
+  /** ACME clients usually renew with 30 days left. */
+  private static final Duration HTTPS_NOTICE = Duration.ofDays(14);
 
   private final Cluster cluster;
   private final ClusterChecks checks;
@@ -57,8 +65,32 @@ public final class Diagnosis {
     checkAccess();
   }
 
+  /** Runs all checks on a member. Blocks while it queries the others, but needs no quorum. */
+  public static Diagnosis of(
+      NodeServices node, HttpsCertificate https, InstantSource wall, Caller caller) {
+    Overview overview = node.overview();
+    Diagnosis diagnosis =
+        new Diagnosis(Cluster.of(overview), https.end().orElse(null), wall.instant());
+    diagnosis.checkNodes(overview, node.traffic());
+    Optional<StateReport> state = node.stateReport();
+    state.ifPresent(report -> diagnosis.checkState(report, caller));
+    if (diagnosis.hasQuorum()) {
+      try {
+        ArchiveService archive = node.serving().archive();
+        diagnosis.checkRollback(archive.history());
+        diagnosis.checkArchive(archive.appliedStatus(), archive.isConfigured());
+        if (state.filter(StateReport::encrypted).isPresent()) {
+          diagnosis.checkEncryption(EncryptionStatus.of(node.serving().encryption().status()));
+        }
+      } catch (ProblemException _) {
+        // The quorum was just lost, or the node is stopping. The other findings still hold.
+      }
+    }
+    return diagnosis;
+  }
+
   /** Checks what the nodes measure about their disks, the network and their requests. */
-  public void checkNodes(Overview overview, List<NodeTraffic> traffic) {
+  void checkNodes(Overview overview, List<NodeTraffic> traffic) {
     ProgressFindings.add(found, overview.members());
     TrafficFindings.checkIssuerClocks(found, traffic);
     TrafficFindings.checkRequests(found, traffic);
@@ -69,12 +101,12 @@ public final class Diagnosis {
   }
 
   /** Checks the replicated state. Names only what the caller may see. */
-  public void checkState(StateReport state, Caller caller) {
+  void checkState(StateReport state, Caller caller) {
     for (Measure use : checks.limitUse(FULL, LimitsReport.of(state.limits()))) {
       found.addIfBad(
           FULL.of(use.value()),
-          "limits",
-          null,
+          use.label().equals("rows") ? Condition.STATE_FULL : Condition.TABLE_FULL,
+          Subject.limit(use.label()),
           "%s%% of the limit of %s is used"
               .formatted(Tenths.plain(use.value()), use.label().replace('_', ' ')),
           limitRemedy(use.label()));
@@ -105,24 +137,26 @@ public final class Diagnosis {
   }
 
   /** Checks the keys of a cluster that is encrypted. */
-  public void checkEncryption(EncryptionStatus status) {
+  void checkEncryption(EncryptionStatus status) {
     CheckResult result = ClusterChecks.encryption(status);
-    found.addIfBad(
-        result.level(),
-        result.check(),
-        null,
-        "Encryption is " + result.summary(),
-        Remedy.run("Follow the progress", "tidemark encryption status"));
+    if (result.level() != CheckResult.Level.OK) {
+      found.add(
+          Severity.WARNING,
+          result.check(),
+          null,
+          "Encryption is " + result.summary(),
+          Remedy.run("Follow the progress", "tidemark encryption status"));
+    }
     found.otherwiseOk(result.check(), capitalized(result.summary()));
   }
 
   /** Checks the archive, if it is enabled or this node has a location for it. */
-  public void checkArchive(ArchiveService.Status status, boolean configured) {
+  void checkArchive(ArchiveService.Status status, boolean configured) {
     ArchiveFindings.add(found, status, cluster.members(), configured, now);
   }
 
   /** Checks that the cluster and its archive belong together. */
-  public void checkRollback(HistoryStatus status) {
+  void checkRollback(HistoryStatus status) {
     RollbackFindings.add(found, status);
   }
 
@@ -131,8 +165,13 @@ public final class Diagnosis {
     return found.toFindings();
   }
 
+  /** Returns the same, as the metrics show it. */
+  List<FindingLabels> labels() {
+    return found.labels();
+  }
+
   /** Returns whether a majority of the voters responds, and one of them leads. */
-  public boolean hasQuorum() {
+  boolean hasQuorum() {
     return hasMajority() && cluster.leader() != null;
   }
 
@@ -157,7 +196,7 @@ public final class Diagnosis {
     if (!hasMajority()) {
       found.add(
           Severity.CRITICAL,
-          "quorum",
+          Condition.NO_QUORUM,
           null,
           "There is no quorum: only %s to %s".formatted(responding, cluster.self()),
           Remedy.run(
@@ -176,7 +215,7 @@ public final class Diagnosis {
     } else if (voters == 2) {
       found.add(
           Severity.WARNING,
-          "quorum",
+          Condition.TWO_VOTERS,
           null,
           "The cluster has only two voters, and loses its quorum if either fails",
           Remedy.run(
@@ -208,7 +247,7 @@ public final class Diagnosis {
     }
     found.add(
         Severity.CRITICAL,
-        "quorum",
+        Condition.NO_QUORUM,
         null,
         missing.isEmpty() ? summary : summary + ". Missing votes: " + String.join(", ", missing),
         advice);
@@ -223,7 +262,9 @@ public final class Diagnosis {
                 name,
                 "has lost its data and waits to be rejoined",
                 found.needingQuorum("Run", "tidemark member rejoin " + name));
-        case SILENT -> warnOf(name, "doesn't respond", revival(member));
+        case SILENT ->
+            found.add(
+                Severity.WARNING, Condition.DOWN, name, name + " doesn't respond", revival(member));
         case DRAINED -> warnOfDrained(member);
         case UNREADY ->
             warnOf(
@@ -259,22 +300,22 @@ public final class Diagnosis {
   }
 
   private void warnOfDrained(Member member) {
-    String condition = "is drained and issues no IDs";
-    String undrain = "tidemark node undrain " + member.name();
-    if (!member.name().equals(cluster.leader())) {
-      warnOf(member.name(), condition, Remedy.run("After the maintenance, run", undrain));
-    } else if (isSoleWriter(member)) {
-      warnOf(
-          member.name(),
-          condition + ", but leads because no voter that serves can write the archive",
-          Remedy.run(
-              "Don't stop it until another voter can write. To end the drain, run", undrain));
-    } else {
-      warnOf(
-          member.name(),
-          condition + ", but leads until a healthy voter that serves can take over",
-          Remedy.run("After the maintenance, run", undrain));
+    String message = member.name() + " is drained and issues no IDs";
+    String advice = "After the maintenance, run";
+    if (member.name().equals(cluster.leader())) {
+      if (isSoleWriter(member)) {
+        message += ", but leads because no voter that serves can write the archive";
+        advice = "Don't stop it until another voter can write. To end the drain, run";
+      } else {
+        message += ", but leads until a healthy voter that serves can take over";
+      }
     }
+    found.add(
+        Severity.WARNING,
+        Condition.DRAINED,
+        member.name(),
+        message,
+        Remedy.run(advice, "tidemark node undrain " + member.name()));
   }
 
   private boolean isSoleWriter(Member member) {
@@ -303,14 +344,14 @@ public final class Diagnosis {
 
   private void checkMetrics() {
     checkMetric(
-        "lag",
+        Condition.LAG,
         MemberMetric.LAG,
         LAG,
         (name, value) -> "%s is %s entries behind".formatted(name, Tenths.plain(value)),
         "It may be catching up after a restart. If the lag grows, check its disk, CPU and network");
     found.otherwiseOk("lag", "The members that respond are up to date");
     checkMetric(
-        "clock",
+        Condition.CLOCK_OFF,
         MemberMetric.CLOCK,
         CLOCK,
         (name, value) ->
@@ -320,16 +361,20 @@ public final class Diagnosis {
     TimeFault.find(cluster, checks.voters())
         .ifPresent(fault ->
             found.add(
-                Severity.CRITICAL, "clock", null, capitalized(fault.summary()), fault.remedy()));
+                Severity.CRITICAL,
+                fault.condition(),
+                null,
+                capitalized(fault.summary()),
+                fault.remedy()));
     found.otherwiseOk("clock", "The clocks of the members that respond agree");
     checkMetric(
-        "disk",
+        Condition.DISK_FULL,
         MemberMetric.DISK,
         FULL,
         (name, value) -> "The disk of %s is %s%% full".formatted(name, Tenths.plain(value)),
         "Free some space or enlarge the disk. A node halts when it can't write");
     checkMetric(
-        "disk",
+        Condition.MAP_FULL,
         MemberMetric.MAP,
         FULL,
         (name, value) -> "The live store of %s is %s%% full".formatted(name, Tenths.plain(value)),
@@ -338,7 +383,7 @@ public final class Diagnosis {
   }
 
   private void checkMetric(
-      String check,
+      Condition condition,
       MemberMetric metric,
       Thresholds thresholds,
       BiFunction<String, Double, String> message,
@@ -347,8 +392,8 @@ public final class Diagnosis {
       double value = metric.number().applyAsDouble(member);
       found.addIfBad(
           thresholds.of(value),
-          check,
-          member.name(),
+          condition,
+          Subject.node(member.name()),
           message.apply(member.name(), value),
           Remedy.of(advice));
     }
@@ -360,7 +405,7 @@ public final class Diagnosis {
         .forEach((name, mismatch) ->
             found.add(
                 Severity.CRITICAL,
-                "history",
+                Condition.HISTORY_MISMATCH,
                 name,
                 capitalized(mismatch),
                 "Save a backup from each member. Then start any missing voters, so that a"
@@ -373,6 +418,7 @@ public final class Diagnosis {
         .expiringCertificates(now)
         .forEach((name, validity) ->
             addExpiry(
+                Condition.PEER_CERTIFICATE,
                 "peer",
                 name,
                 validity,
@@ -380,8 +426,9 @@ public final class Diagnosis {
                     "Replace its CA if that is what expires. Otherwise run",
                     "tidemark certs renew " + name)));
     CertificateValidity https = httpsEnd == null ? null : new CertificateValidity(httpsEnd, now);
-    if (https != null && https.isRenewalDue()) {
+    if (https != null && https.end().isBefore(now.plus(HTTPS_NOTICE))) {
       addExpiry(
+          Condition.HTTPS_CERTIFICATE,
           "HTTPS",
           cluster.self(),
           https,
@@ -396,10 +443,11 @@ public final class Diagnosis {
             : "Neither a peer certificate nor this node's HTTPS certificate is due for renewal");
   }
 
-  private void addExpiry(String use, String node, CertificateValidity validity, Remedy remedy) {
+  private void addExpiry(
+      Condition condition, String use, String node, CertificateValidity validity, Remedy remedy) {
     found.add(
         validity.end().isBefore(validity.now()) ? Severity.CRITICAL : Severity.WARNING,
-        "certificates",
+        condition,
         node,
         "The %s certificate of %s %s".formatted(use, node, validity),
         remedy);
@@ -409,14 +457,15 @@ public final class Diagnosis {
   private void checkZones() {
     if (checks.silentVoters().isEmpty()) {
       CheckResult result = checks.zones();
-      found.addIfBad(
-          result.level(),
-          result.check(),
-          null,
-          capitalized(result.summary()),
-          Remedy.of(
-              "Spread the voters over at least three zones, and give them all the same preferred"
-                  + " leader zone or none"));
+      String advice =
+          "Spread the voters over at least three zones, and give them all the same preferred"
+              + " leader zone or none";
+      if (!ZoneCheck.majorities(checks.voters()).isEmpty()) {
+        found.add(
+            Severity.WARNING, Condition.ZONE_MAJORITY, null, capitalized(result.summary()), advice);
+      } else if (result.level() != CheckResult.Level.OK) {
+        found.add(Severity.WARNING, result.check(), null, capitalized(result.summary()), advice);
+      }
       found.otherwiseOk(result.check(), capitalized(result.summary()));
     }
   }

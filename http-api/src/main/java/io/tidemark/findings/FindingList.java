@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -19,6 +20,7 @@ final class FindingList {
   private final SortedMap<Severity, List<Finding>> bySeverity =
       new TreeMap<>(Comparator.reverseOrder());
   private final Set<String> reported = new HashSet<>();
+  private final List<FindingLabels> labels = new ArrayList<>();
   private final boolean hasQuorum;
 
   FindingList(boolean hasQuorum) {
@@ -34,9 +36,50 @@ final class FindingList {
     addAbout(Subject.node(node), severity, check, message, remedy);
   }
 
+  void add(
+      Severity severity,
+      Condition condition,
+      @Nullable String node,
+      String message,
+      String advice) {
+    add(severity, condition, node, message, Remedy.of(advice));
+  }
+
+  void add(
+      Severity severity,
+      Condition condition,
+      @Nullable String node,
+      String message,
+      Remedy remedy) {
+    addAbout(Subject.node(node), severity, condition, message, remedy);
+  }
+
+  void addAbout(
+      Subject subject, Severity severity, Condition condition, String message, Remedy remedy) {
+    append(subject, severity, condition.check(), ApiNames.of(condition), message, remedy);
+  }
+
   void addAbout(
       Subject subject, Severity severity, String check, String message, @Nullable Remedy remedy) {
+    append(subject, severity, check, "", message, remedy);
+  }
+
+  private void append(
+      Subject subject,
+      Severity severity,
+      String check,
+      String cause,
+      String message,
+      @Nullable Remedy remedy) {
     reported.add(check);
+    labels.add(
+        new FindingLabels(
+            check,
+            ApiNames.of(severity),
+            cause,
+            Objects.requireNonNullElse(subject.node(), ""),
+            subject.owner(),
+            subject.name()));
     bySeverity
         .computeIfAbsent(severity, _ -> new ArrayList<>())
         .add(
@@ -56,12 +99,16 @@ final class FindingList {
 
   /** Adds a finding of the level, unless that is OK. */
   void addIfBad(
-      CheckResult.Level level, String check, @Nullable String node, String message, Remedy remedy) {
+      CheckResult.Level level,
+      Condition condition,
+      Subject subject,
+      String message,
+      Remedy remedy) {
     if (level != CheckResult.Level.OK) {
-      add(
+      addAbout(
+          subject,
           level == CheckResult.Level.CRITICAL ? Severity.CRITICAL : Severity.WARNING,
-          check,
-          node,
+          condition,
           message,
           remedy);
     }
@@ -79,6 +126,8 @@ final class FindingList {
     bySeverity
         .getOrDefault(Severity.OK, new ArrayList<>())
         .removeIf(passed -> passed.check().equals(check));
+    labels.removeIf(
+        each -> each.check().equals(check) && each.severity().equals(ApiNames.of(Severity.OK)));
   }
 
   /** Returns advice that changes the cluster, which is possible only with a quorum. */
@@ -90,6 +139,10 @@ final class FindingList {
                 + Character.toLowerCase(advice.charAt(0))
                 + advice.substring(1),
         command);
+  }
+
+  List<FindingLabels> labels() {
+    return List.copyOf(labels);
   }
 
   Findings toFindings() {

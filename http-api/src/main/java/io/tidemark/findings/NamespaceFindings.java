@@ -33,7 +33,6 @@ final class NamespaceFindings {
               "tidemark namespace resume '*/*'"));
     }
     for (Cause cause : Cause.values()) {
-      Severity severity = cause.blocks() ? Severity.CRITICAL : Severity.WARNING;
       List<Risk> all = state.risks().stream().filter(risk -> risk.cause() == cause).toList();
       List<Risk> named =
           all.stream()
@@ -43,20 +42,20 @@ final class NamespaceFindings {
       for (Risk risk : named) {
         Subject subject = Subject.namespace(caller, risk.namespace(), risk.end().orElse(null));
         String name = risk.namespace().name().value();
-        found.addAbout(
+        add(
+            found,
+            cause,
             subject,
-            severity,
-            CHECK,
             "Namespace %s%s is %s%s"
                 .formatted(name, subject.ofTenant(), condition(cause), where(risk, caller)),
             advice(found, risk, caller, name + subject.tenantOption()));
       }
       int others = all.size() - named.size();
       if (others > 0) {
-        found.add(
-            severity,
-            CHECK,
-            null,
+        add(
+            found,
+            cause,
+            Subject.node(null),
             "%d %s%s %s"
                 .formatted(
                     others,
@@ -66,16 +65,29 @@ final class NamespaceFindings {
             Remedy.run(
                 named.size() == NAMED_MAX
                     ? "Fix those that are named, and then list the next"
-                    : "For the names, use a key with the role operator or root",
+                    : "For the names, use a key with the role monitor",
                 "tidemark cluster findings"));
       }
     }
     found.otherwiseOk(CHECK, "No namespace is on hold or near its end");
   }
 
-  /** An operator also sees the names of all tenants' namespaces in the request log. */
+  private static void add(
+      FindingList found, Cause cause, Subject subject, String message, Remedy remedy) {
+    Severity severity = cause.blocks() ? Severity.CRITICAL : Severity.WARNING;
+    switch (cause) {
+      case HELD -> found.addAbout(subject, severity, Condition.HELD, message, remedy);
+      case EXHAUSTED -> found.addAbout(subject, severity, Condition.EXHAUSTED, message, remedy);
+      case FEW_VALUES -> found.addAbout(subject, severity, Condition.FEW_VALUES, message, remedy);
+      case LAYOUT_ENDS -> found.addAbout(subject, severity, Condition.LAYOUT_ENDS, message, remedy);
+      case RETENTION_SHORTENS, WEEK_YEAR ->
+          found.addAbout(subject, severity, CHECK, message, remedy);
+    }
+  }
+
+  /** Whoever monitors the cluster must know which namespace to report, in any tenant. */
   private static boolean maySeeName(Caller caller, NamespaceKey key) {
-    return caller.grants().allow(Permission.OPERATE, null) || mayRead(caller, key);
+    return caller.grants().allow(Permission.MONITOR, null) || mayRead(caller, key);
   }
 
   private static boolean mayRead(Caller caller, NamespaceKey key) {

@@ -51,6 +51,7 @@ final class NetworkFindings {
         members.stream().filter(member -> !member.raft().health().links().isEmpty()).toList();
     report(
         found,
+        Condition.NETWORK_BROKEN,
         reporting,
         linksIn(LinkState.DOWN, reporting),
         (ends, _) -> "Connections between %s fail in one direction or both".formatted(ends),
@@ -58,6 +59,7 @@ final class NetworkFindings {
             + " port");
     report(
         found,
+        Condition.NETWORK_BROKEN,
         reporting,
         linksIn(LinkState.LOSES_LARGE_PACKETS, reporting),
         (ends, _) -> "Large packets between %s are lost".formatted(ends),
@@ -68,6 +70,7 @@ final class NetworkFindings {
         members.stream().filter(member -> member.state() == MemberStatus.State.UP).toList();
     report(
         found,
+        Condition.NETWORK_SLOW,
         up,
         lateLinks(up),
         (ends, links) ->
@@ -96,6 +99,7 @@ final class NetworkFindings {
    */
   private static void report(
       FindingList found,
+      Condition condition,
       List<MemberStatus> members,
       List<Link> bad,
       BiFunction<String, List<Link>, String> message,
@@ -108,7 +112,7 @@ final class NetworkFindings {
         unexplained.removeAll(own);
         found.add(
             Severity.WARNING,
-            "network",
+            condition,
             name,
             message.apply(name + " and other members", own),
             advice);
@@ -117,7 +121,7 @@ final class NetworkFindings {
     for (Link link : unexplained) {
       found.add(
           Severity.WARNING,
-          "network",
+          condition,
           null,
           message.apply(link.one().name() + " and " + link.other().name(), List.of(link)),
           advice);

@@ -37,14 +37,14 @@ final class ProgressFindings {
       } else if (health.stalled()) {
         found.add(
             Severity.WARNING,
-            "progress",
+            Condition.STALLED,
             name,
             name + " is stalled",
             "It catches up by itself once its disk and network work");
       } else if (health.slow()) {
         found.add(
             Severity.WARNING,
-            "progress",
+            Condition.SLOW,
             name,
             "%s is slow: %s".formatted(name, health.slowness()),
             "Check its disk and its CPU load");
@@ -52,7 +52,7 @@ final class ProgressFindings {
       if (!health.stalled() && health.snapshotStalledMillis() >= SNAPSHOT_STALLED_MILLIS) {
         found.add(
             Severity.WARNING,
-            "progress",
+            Condition.SNAPSHOT_STALLED,
             name,
             "%s has made no progress in writing a snapshot for %d s"
                 .formatted(name, health.snapshotStalledMillis() / 1_000),

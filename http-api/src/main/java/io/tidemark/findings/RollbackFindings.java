@@ -12,7 +12,7 @@ final class RollbackFindings {
     if (doubt != null) {
       found.add(
           Severity.CRITICAL,
-          "rollback",
+          Condition.ROLLBACK,
           null,
           "The cluster's state may be outdated: " + doubt.cause(),
           new Remedy(doubt.advice(), doubt.command()));
@@ -20,7 +20,7 @@ final class RollbackFindings {
     for (String voter : status.strayVoters()) {
       found.add(
           Severity.WARNING,
-          "archive",
+          Condition.ARCHIVE_UNWRITABLE,
           voter,
           "%s can't write the archive, because its location is not known to be the same storage"
               .formatted(voter),

@@ -12,6 +12,8 @@ import org.jspecify.annotations.Nullable;
  * What a finding is about.
  *
  * @param tenant null for the caller's own
+ * @param owner the tenant, even if it is the caller's; empty if there is none
+ * @param name the namespace, quota or limit; else empty
  */
 record Subject(
     @Nullable String node,
@@ -19,26 +21,38 @@ record Subject(
     @Nullable String namespace,
     @Nullable String transaction,
     @Nullable String compensationState,
-    @Nullable Instant end) {
+    @Nullable Instant end,
+    String owner,
+    String name) {
 
   static Subject node(@Nullable String name) {
-    return new Subject(name, null, null, null, null, null);
+    return new Subject(name, null, null, null, null, null, "", "");
+  }
+
+  static Subject limit(String name) {
+    return new Subject(null, null, null, null, null, null, "", name);
   }
 
   static Subject namespace(Caller caller, NamespaceKey key, @Nullable Instant end) {
-    return new Subject(null, unlessOwn(caller, key.tenant()), key.name().value(), null, null, end);
+    String name = key.name().value();
+    return new Subject(
+        null, unlessOwn(caller, key.tenant()), name, null, null, end, key.tenant().value(), name);
   }
 
-  static Subject tenant(Caller caller, TenantId tenant) {
-    return new Subject(null, unlessOwn(caller, tenant), null, null, null, null);
+  /**
+   * @param quota empty if it is about none
+   */
+  static Subject tenant(Caller caller, TenantId tenant, String quota) {
+    return new Subject(
+        null, unlessOwn(caller, tenant), null, null, null, null, tenant.value(), quota);
   }
 
   static Subject transaction(Caller caller, TenantId tenant, String id) {
-    return new Subject(null, unlessOwn(caller, tenant), null, id, null, null);
+    return new Subject(null, unlessOwn(caller, tenant), null, id, null, null, tenant.value(), "");
   }
 
   static Subject compensations(CompensationService.Phase state) {
-    return new Subject(null, null, null, null, ApiNames.of(state), null);
+    return new Subject(null, null, null, null, ApiNames.of(state), null, "", "");
   }
 
   private static @Nullable String unlessOwn(Caller caller, TenantId tenant) {

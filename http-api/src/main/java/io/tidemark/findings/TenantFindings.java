@@ -56,11 +56,11 @@ final class TenantFindings {
   }
 
   private static void addKey(FindingList found, KeyExpiry key, Caller caller) {
-    Subject subject = Subject.tenant(caller, key.tenant());
+    Subject subject = Subject.tenant(caller, key.tenant(), "");
     found.addAbout(
         subject,
         Severity.WARNING,
-        "keys",
+        Condition.KEY_ENDS,
         "An API key%s expires at %s"
             .formatted(subject.ofTenant(), key.end().truncatedTo(ChronoUnit.SECONDS)),
         found.needingQuorum(
@@ -70,9 +70,9 @@ final class TenantFindings {
 
   private static void addQuota(FindingList found, QuotaUse use, Caller caller) {
     found.addAbout(
-        Subject.tenant(caller, use.tenant()),
+        Subject.tenant(caller, use.tenant(), use.quota().word()),
         Severity.WARNING,
-        "quotas",
+        Condition.QUOTA,
         "Tenant %s has used %d of its quota of %d (%s)"
             .formatted(use.tenant(), use.used(), use.max(), use.quota().word()),
         found.needingQuorum(

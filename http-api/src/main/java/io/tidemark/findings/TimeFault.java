@@ -9,7 +9,7 @@ import java.util.Objects;
 import java.util.Optional;
 
 /** A disagreement between replicated time and most voters' clocks. It is always critical. */
-record TimeFault(String summary, Remedy remedy) {
+record TimeFault(Condition condition, String summary, Remedy remedy) {
 
   static Optional<TimeFault> find(Cluster cluster, List<Member> voters) {
     Instant replicated = cluster.replicatedTime();
@@ -19,6 +19,7 @@ record TimeFault(String summary, Remedy remedy) {
     if (cluster.heldTime() != null) {
       return Optional.of(
           new TimeFault(
+              Condition.TIME_HELD,
               "replicated time is held at %s, because most voters' clocks have jumped to %s"
                   .formatted(replicated, cluster.heldTime()),
               Remedy.run(
@@ -36,6 +37,7 @@ record TimeFault(String summary, Remedy remedy) {
         .filter(lead -> lead.millis() > 0 && lead.isOff())
         .map(lead ->
             new TimeFault(
+                Condition.TIME_AHEAD,
                 "replicated time is %s most voters' clocks".formatted(lead),
                 Remedy.of(
                     "Correct the clocks if they are behind. Until they reach %s, records get that time, and leases and transactions don't expire"

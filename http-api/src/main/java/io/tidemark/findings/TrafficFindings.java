@@ -54,7 +54,7 @@ final class TrafficFindings {
         found.withdrawOk("clock");
         found.add(
             Severity.WARNING,
-            "clock",
+            Condition.CLOCK_OFF,
             node.name(),
             "The clock of issuer %s is about %d s ahead"
                 .formatted(node.name(), aheadMillis / 1_000),

@@ -27,14 +27,7 @@ final class ZoneCheck {
       return new CheckResult(CHECK, Level.OK, "no voter reports a zone", List.of());
     }
     SortedMap<String, List<String>> zones = group(voters, Member::zone);
-    List<String> warnings = new ArrayList<>();
-    zones.forEach((zone, names) -> {
-      if (2 * names.size() >= voters.size()) {
-        warnings.add(
-            "zone %s holds %d of %d voters, so its loss would leave no majority"
-                .formatted(zone, names.size(), voters.size()));
-      }
-    });
+    List<String> warnings = new ArrayList<>(majorities(voters));
     List<Member> up = voters.stream().filter(ZoneCheck::isUp).toList();
     name(up, voter -> voter.zone() == null, "no zone is set on ", warnings);
     name(voters, voter -> !isUp(voter), "nothing known of ", warnings);
@@ -54,6 +47,16 @@ final class ZoneCheck {
     return warnings.isEmpty()
         ? new CheckResult(CHECK, Level.OK, "the voters are in " + describe(zones), List.of())
         : new CheckResult(CHECK, Level.WARNING, String.join("; ", warnings), List.of());
+  }
+
+  /** Describes the zones whose loss would leave no majority. */
+  static List<String> majorities(List<Member> voters) {
+    return group(voters, Member::zone).entrySet().stream()
+        .filter(zone -> 2 * zone.getValue().size() >= voters.size())
+        .map(zone ->
+            "zone %s holds %d of %d voters, so its loss would leave no majority"
+                .formatted(zone.getKey(), zone.getValue().size(), voters.size()))
+        .toList();
   }
 
   private static boolean isUp(Member voter) {

@@ -83,6 +83,11 @@ public final class HttpServer {
     this.http2 = http2;
   }
 
+  /** Returns the certificate that it presents. */
+  public HttpsCertificate certificate() {
+    return context.getBean(HttpsCertificate.class);
+  }
+
   /**
    * The server's dependencies.
    *

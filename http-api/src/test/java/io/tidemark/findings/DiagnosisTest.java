@@ -49,7 +49,7 @@ final class DiagnosisTest {
   private static final String UP = "'state':'up'";
   private static final String DOWN = "'state':'down'";
 
-  private static Diagnosis of(String access, String second, String third) throws IOException {
+  static Diagnosis of(String access, String second, String third) throws IOException {
     return of(access, second, third, null);
   }
 
@@ -86,7 +86,7 @@ final class DiagnosisTest {
         .toList();
   }
 
-  private static StateReport state(long documents, long deadLetters, Risk... risks) {
+  static StateReport state(long documents, long deadLetters, Risk... risks) {
     return new StateReport(
         new LimitService.Status(
             new HistoryLimits(100_000_000, 100_000_000, 100_000_000),
@@ -103,7 +103,7 @@ final class DiagnosisTest {
         TenantReport.EMPTY);
   }
 
-  private static Risk risk(String tenant, String name, Cause cause) {
+  static Risk risk(String tenant, String name, Cause cause) {
     return new Risk(
         new NamespaceKey(new TenantId(tenant), new NamespaceName(name)),
         cause,
@@ -322,11 +322,11 @@ final class DiagnosisTest {
   }
 
   @Test
-  void theHttpsCertificateIsAFindingFromThirtyDaysBeforeItExpires() throws IOException {
-    assertEquals(List.of(), summary(of("enforce", UP, UP, NOW.plus(Duration.ofDays(31)))));
+  void theHttpsCertificateIsAFindingFromTwoWeeksBeforeItExpires() throws IOException {
+    assertEquals(List.of(), summary(of("enforce", UP, UP, NOW.plus(Duration.ofDays(15)))));
     assertEquals(
         List.of("warning certificates n1"),
-        summary(of("enforce", UP, UP, NOW.plus(Duration.ofDays(29)))));
+        summary(of("enforce", UP, UP, NOW.plus(Duration.ofDays(13)))));
     assertEquals(
         List.of("critical certificates n1"), summary(of("enforce", UP, UP, NOW.minusSeconds(1))));
   }
@@ -352,7 +352,23 @@ final class DiagnosisTest {
     assertEquals("acme", found.tenant());
     assertEquals("orders", found.namespace());
     assertEquals("tidemark namespace set orders --tenant acme max=NEW_MAX", found.command());
-    assertFalse(seenBy(Role.MONITOR, state).toString().contains("orders"));
+  }
+
+  @Test
+  void aMonitorSeesTheNamespaceButOnlyItsReadersSeeTheSeries() throws IOException {
+    Risk whole = risk("acme", "orders", Cause.EXHAUSTED);
+    StateReport state =
+        state(
+            0,
+            0,
+            new Risk(whole.namespace(), whole.cause(), whole.end(), whole.fix(), "series OSL"));
+
+    assertEquals(
+        "Namespace orders of tenant acme is out of values",
+        seenBy(Role.MONITOR, state).getFirst().message());
+    assertEquals(
+        "Namespace orders of tenant acme is out of values in series OSL",
+        seenBy(Role.ROOT, state).getFirst().message());
   }
 
   @Test

@@ -174,7 +174,10 @@ final class SeriesAndMarksTest extends RegisterServer {
     gapless("a", "R-{seq:2+}", "'max_length':5");
     continueAfter("R-990");
 
-    assertEquals("9", fields(ok(server.get(PATH)), "values_left"));
+    JsonNode namespace = ok(server.get(PATH));
+    assertEquals("9", fields(namespace, "values_left"));
+    assertEquals("warning 9", fields(namespace.path("nearest_end"), "severity values_left"));
+    assertProblem(server.get("/v1/namespaces?ending=true&page_token=a"), 422, "page_token_invalid");
   }
 
   @ParameterizedTest

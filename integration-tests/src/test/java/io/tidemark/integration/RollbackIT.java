@@ -36,7 +36,7 @@ final class RollbackIT {
 
   /** Fields that change with time, or with an outage. */
   private static final Set<String> TRANSIENT =
-      Set.of("per_second", "exhausted_at", "expires_at", "ttl_remaining_millis");
+      Set.of("per_second", "exhausted_at", "nearest_end", "expires_at", "ttl_remaining_millis");
 
   private final Path previous =
       Path.of(System.getProperty("tidemark.it.previous"), "tidemark").toAbsolutePath();

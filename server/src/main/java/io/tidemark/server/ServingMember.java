@@ -7,6 +7,9 @@ import io.micrometer.core.instrument.binder.system.FileDescriptorMetrics;
 import io.micrometer.core.instrument.binder.system.ProcessorMetrics;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
+import io.tidemark.findings.Diagnosis;
+import io.tidemark.findings.FindingMeters;
+import io.tidemark.findings.HttpsCertificate;
 import io.tidemark.http.HttpServer;
 import io.tidemark.http.capacity.ClientLimits;
 import io.tidemark.http.console.ConsoleConfig;
@@ -26,11 +29,14 @@ import io.tidemark.node.config.Limit;
 import io.tidemark.node.config.NodeConfig;
 import io.tidemark.node.config.NodeLimits;
 import io.tidemark.node.config.identity.StartRefusedException;
+import io.tidemark.node.support.schedule.Recurring;
 import io.tidemark.redis.RedisServer;
 import java.io.IOException;
 import java.security.SecureRandom;
 import java.time.InstantSource;
 import java.util.Map;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
 import org.jspecify.annotations.Nullable;
 
 /** A node together with its HTTP and Redis servers. */
@@ -49,7 +55,7 @@ public final class ServingMember implements Member {
   private record Setup(ClientPorts ports, NodeLimits limits, Map<String, String> values) {}
 
   private interface Launch {
-    RunningNode start() throws StartRefusedException, InterruptedException;
+    RunningNode start(HttpServer http) throws StartRefusedException, InterruptedException;
   }
 
   private interface RunningNode {
@@ -82,9 +88,13 @@ public final class ServingMember implements Member {
         new Setup(config.ports(), config.limits(), ConfigReport.values(config)),
         registry,
         node,
-        () -> {
+        http -> {
           node.run();
-          return node::drain;
+          ScheduledExecutorService checks = exportFindings(registry, node, http.certificate());
+          return closePorts -> {
+            checks.shutdown();
+            return node.drain(closePorts);
+          };
         });
   }
 
@@ -104,7 +114,7 @@ public final class ServingMember implements Member {
         new Setup(config.ports(), config.limits(), values),
         registry,
         node,
-        () -> {
+        _ -> {
           node.start();
           return closePorts -> {
             boolean inTime = node.drain();
@@ -125,7 +135,7 @@ public final class ServingMember implements Member {
     try {
       http = serve(setup, registry, node, proxies);
       redis = serveRedis(setup, registry, node, proxies);
-      RunningNode running = launch.start();
+      RunningNode running = launch.start(http);
       started = true;
       return new ServingMember(running, http, redis, gc, proxies);
     } finally {
@@ -214,6 +224,32 @@ public final class ServingMember implements Member {
         setup.limits().getInt(Limit.WAITERS_MAX),
         node.forwarding() != null,
         setup.ports().redis() != null);
+  }
+
+  private static ScheduledExecutorService exportFindings(
+      PrometheusMeterRegistry registry, NodeServices node, HttpsCertificate https) {
+    FindingMeters meters =
+        new FindingMeters(
+            registry,
+            caller -> Diagnosis.of(node, https, InstantSource.system(), caller),
+            System::nanoTime);
+    ScheduledExecutorService checks =
+        Executors.newSingleThreadScheduledExecutor(
+            Thread.ofPlatform().daemon().name("tidemark-findings").factory());
+    Recurring.run(
+        checks,
+        "check the cluster",
+        FindingMeters.REFRESH_MILLIS,
+        () -> {
+          try {
+            meters.refresh();
+          } catch (RuntimeException e) {
+            if (!checks.isShutdown()) { // Otherwise the node has closed what the checks read.
+              throw e;
+            }
+          }
+        });
+    return checks;
   }
 
   private static JvmGcMetrics bindProcess(PrometheusMeterRegistry registry) {

@@ -102,7 +102,7 @@ final class SequenceForecast {
         current.map(Outlook.Line::status),
         RestoreHistory.isHeld(view, namespace),
         PendingRetention.of(view, namespace),
-        outlooks.stream().min(Outlook.NEAREST_FIRST));
+        namespace.deleted() ? Optional.empty() : outlooks.stream().min(Outlook.NEAREST_FIRST));
   }
 
   /**

@@ -27,9 +27,9 @@ final class ProcessResource {
   /** The Prometheus text format, which every scraper reads. */
   private static final String EXPOSITION = "text/plain; version=0.0.4; charset=utf-8";
 
-  /** Values that begin with an underscore are not tenants. */
+  /** Values that are empty or begin with an underscore are not tenants. */
   private static final Pattern OTHER_TENANT =
-      Pattern.compile("[{,]tenant=\"(?!_|%s\")".formatted(TenantId.DEFAULT));
+      Pattern.compile("[{,]tenant=\"(?![_\"]|%s\")".formatted(TenantId.DEFAULT));
 
   private final PrometheusMeterRegistry registry;
   private final Release release;

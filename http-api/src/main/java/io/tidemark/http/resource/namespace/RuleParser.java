@@ -73,6 +73,7 @@ final class RuleParser {
     fields.ignore("former_retention");
     fields.ignore("previous");
     fields.ignore("kept");
+    fields.ignore("nearest_end");
     fields.forbid(
         "cycle",
         "is not supported, because a repeated value is a duplicate; use reset with a date"
