@@ -45,7 +45,7 @@ final class SharedCluster implements BeforeAllCallback, BeforeEachCallback {
     context
         .getRoot()
         .getStore(ExtensionContext.Namespace.GLOBAL)
-        .getOrComputeIfAbsent(SharedCluster.class, _ -> start());
+        .computeIfAbsent(SharedCluster.class, _ -> start());
     awaitHealthy();
   }
 

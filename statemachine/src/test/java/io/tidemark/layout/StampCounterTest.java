@@ -57,7 +57,7 @@ class StampCounterTest {
       }
       lastTick = block.getLast().tick;
       lastCounter = block.getLast().counter;
-      return block;
+      return List.copyOf(block);
     }
   }
 

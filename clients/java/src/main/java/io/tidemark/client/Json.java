@@ -225,28 +225,29 @@ final class Json {
   }
 
   private static void write(Object value, StringBuilder json) {
-    if (value instanceof String string) {
-      quote(string, json);
-    } else if (value instanceof Map<?, ?> members) {
-      String before = "{";
-      for (Map.Entry<?, ?> member : members.entrySet()) {
-        json.append(before);
-        quote((String) member.getKey(), json);
-        json.append(':');
-        write(member.getValue(), json);
-        before = ",";
+    switch (value) {
+      case String string -> quote(string, json);
+      case Map<?, ?> members -> {
+        String before = "{";
+        for (Map.Entry<?, ?> member : members.entrySet()) {
+          json.append(before);
+          quote((String) member.getKey(), json);
+          json.append(':');
+          write(member.getValue(), json);
+          before = ",";
+        }
+        json.append(members.isEmpty() ? "{}" : "}");
       }
-      json.append(members.isEmpty() ? "{}" : "}");
-    } else if (value instanceof List<?> items) {
-      String before = "[";
-      for (Object item : items) {
-        json.append(before);
-        write(item, json);
-        before = ",";
+      case List<?> items -> {
+        String before = "[";
+        for (Object item : items) {
+          json.append(before);
+          write(item, json);
+          before = ",";
+        }
+        json.append(items.isEmpty() ? "[]" : "]");
       }
-      json.append(items.isEmpty() ? "[]" : "]");
-    } else {
-      json.append(value == NULL ? "null" : value);
+      default -> json.append(value == NULL ? "null" : value);
     }
   }
 

@@ -83,6 +83,6 @@ final class UpgradeStatusCommand implements Callable<Integer> {
     if (upgrade.obstacles().isEmpty()) {
       lines.add("To finish the upgrade, run: tidemark upgrade finish");
     }
-    return lines;
+    return List.copyOf(lines);
   }
 }

@@ -122,7 +122,7 @@ final class StatusOutput {
           "No member needs master key %s, but keep a copy: the archive may need it, even if disabled."
               .formatted(id));
     }
-    return lines;
+    return List.copyOf(lines);
   }
 
   /** Returns the keys that no member uses or lists first, and that still aren't destroyable. */

@@ -49,7 +49,7 @@ final class FakeApiServer implements AutoCloseable {
   synchronized ObjectNode put(String path, ObjectNode object) {
     String next = String.valueOf(++version);
     ObjectNode metadata = object.withObjectProperty("metadata").put("resourceVersion", next);
-    metadata.putIfAbsent("uid", metadata.textNode(next));
+    metadata.putIfAbsent("uid", metadata.stringNode(next));
     objects.put(path, object);
     return object;
   }

@@ -81,7 +81,9 @@ public final class RequestContexts {
       return new Credential(null, Credential.UNKNOWN_ADDRESS);
     }
     HttpRequest head = netty.getNativeRequest();
-    return credential(head.headers(), clientAddress(head, netty.getRemoteAddress()));
+    return credential(
+        head.headers(),
+        clientAddress(head, netty.getChannelHandlerContext().channel().remoteAddress()));
   }
 
   private Credential credential(HttpHeaders headers, InetAddress client) {

@@ -88,7 +88,7 @@ final class RouteInvoker {
       return (HttpResponse<?>) Objects.requireNonNull(result);
     }
     MutableHttpResponse<?> response =
-        result instanceof MutableHttpResponse<?> given ? given : HttpResponse.ok(result);
+        result instanceof MutableHttpResponse<?> given ? given : HttpResponse.ok().body(result);
     route
         .stringValue(Irreversible.class)
         .ifPresent(what -> sayWhatIsFinal(exchange, response, what));

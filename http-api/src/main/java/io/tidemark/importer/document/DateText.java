@@ -174,7 +174,7 @@ final class DateText {
         parts.add(part.group());
       }
     }
-    return parts;
+    return List.copyOf(parts);
   }
 
   private static @Nullable LocalDate day(List<String> parts, DayMonthOrder order) {

@@ -190,7 +190,7 @@ public final class NodeClient {
     try {
       return body.isBlank() ? MissingNode.getInstance() : JSON.readTree(body);
     } catch (JacksonException e) {
-      return JSON.getNodeFactory().textNode(body);
+      return JSON.getNodeFactory().stringNode(body);
     }
   }
 }

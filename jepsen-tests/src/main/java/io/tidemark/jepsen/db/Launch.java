@@ -29,6 +29,6 @@ final class Launch {
     words.add(
         "%s:%s:%s/*".formatted(plan.mutant(), home.resolve("tidemark.jar"), home.resolve("lib")));
     words.add("io.tidemark.tools.Tidemark");
-    return words;
+    return List.copyOf(words);
   }
 }

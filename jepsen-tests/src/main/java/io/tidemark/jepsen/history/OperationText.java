@@ -89,6 +89,6 @@ final class OperationText {
 
   /** Quotes a string. JSON's quoting is also valid EDN. */
   private static String quoted(String text) {
-    return JSON.getNodeFactory().textNode(text).toString();
+    return JSON.getNodeFactory().stringNode(text).toString();
   }
 }

@@ -79,7 +79,7 @@ final class StalledWorkers {
             reply.isOk()
                 ? Calls.object()
                     .put("document", worker.id())
-                    .<ObjectNode>set("printed", worker.printed())
+                    .set("printed", worker.printed())
                     .set("ids", ids(reply))
                 : null);
   }

@@ -170,7 +170,7 @@ final class YamlSettings {
                 .formatted(origin));
       } else {
         peers.add(
-            start == JsonToken.START_OBJECT ? name + "=" + parser.getString() : parser.getText());
+            start == JsonToken.START_OBJECT ? name + "=" + parser.getString() : parser.getString());
       }
     }
     return String.join(",", peers);

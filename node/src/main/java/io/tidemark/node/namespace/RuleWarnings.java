@@ -186,7 +186,7 @@ final class RuleWarnings {
           }
           return ++compared[0] < COMPARED_MAX && found.size() < REPORTED_MAX;
         });
-    return found;
+    return List.copyOf(found);
   }
 
   private static boolean overlaps(SequenceRule rule, Template template, NamespaceRecord other) {

@@ -56,11 +56,12 @@ record DateOrder(
     for (int direction : new int[] {-1, 1}) {
       Neighbour neighbour = neighbour(value, direction, rows);
       String other = neighbour.day().orElse("");
-      if (!other.isEmpty() && day.compareTo(other) * direction > 0) {
+      if (!other.isEmpty() && Integer.signum(day.compareTo(other)) == direction) {
         return "is out of order with %s, the date of a neighbouring document%s"
             .formatted(other, countsUndecided ? " or open transaction" : "");
       }
-      boolean approaches = recorded.isEmpty() || day.compareTo(recorded) * direction > 0;
+      boolean approaches =
+          recorded.isEmpty() || Integer.signum(day.compareTo(recorded)) == direction;
       if (countsUndecided && neighbour.isHidden() && approaches) {
         return "can't be checked for order, because %d or more voided or expired numbers %s this one"
             .formatted(SKIPPED_MAX, direction < 0 ? "precede" : "follow");

@@ -63,7 +63,7 @@ final class ReadAhead {
       batch.add(next);
       bytes += next.sizeBytes();
     }
-    return batch;
+    return List.copyOf(batch);
   }
 
   private @Nullable DecodedEntry decodeIfRoutine(@Nullable LogEntryProto logged) {

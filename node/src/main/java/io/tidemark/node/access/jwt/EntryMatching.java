@@ -74,7 +74,7 @@ public final class EntryMatching {
     Comparator<TokenIssuerRecord> byName = Comparator.comparing(TokenIssuerRecord::name);
     closest.stream().min(byName).ifPresent(applying::add);
     applying.sort(byName);
-    return applying;
+    return List.copyOf(applying);
   }
 
   /** Returns the grants of all entries, unless they are more than a principal can have. */

@@ -5,6 +5,7 @@ import io.tidemark.node.cluster.peer.LinkState;
 import io.tidemark.node.cluster.peer.MemberHealth;
 import io.tidemark.replica.ratis.AppendStreams;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
@@ -102,7 +103,7 @@ final class NetworkSensor {
         replacements.add(candidate);
       }
     });
-    return replacements;
+    return Collections.unmodifiableSet(replacements);
   }
 
   long notCommittedMillis() {

@@ -4,6 +4,7 @@ import io.tidemark.core.value.NodeName;
 import io.tidemark.node.cluster.peer.MemberStatus;
 import io.tidemark.node.config.Zones;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.List;
@@ -52,7 +53,7 @@ final class Probes {
         results.put(reason, probe.resultNow());
       }
     }
-    return results;
+    return Collections.unmodifiableMap(results);
   }
 
   /** Completes normally, with the responses of those voters that respond in time. */

@@ -71,7 +71,7 @@ final class IdentityFile {
       JsonNode stored = JSON.readTree(text.get());
       requireKnown(stored.path("version").asInt(VERSION));
       if (stored instanceof ObjectNode fields) {
-        fields.putIfAbsent(ROOT_KEY, fields.textNode(""));
+        fields.putIfAbsent(ROOT_KEY, fields.stringNode(""));
         fields.putIfAbsent(ADMISSION_TERM, fields.numberNode(0));
       }
       return Optional.of(JSON.treeToValue(stored, Stored.class).identity());

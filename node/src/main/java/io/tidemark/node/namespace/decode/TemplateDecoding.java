@@ -12,6 +12,7 @@ import io.tidemark.template.PrintedId;
 import io.tidemark.template.Template;
 import java.time.LocalDateTime;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
@@ -81,7 +82,7 @@ final class TemplateDecoding {
                   .flatMap(typed -> template.spellings(typed).stream())
                   .collect(Collectors.toCollection(LinkedHashSet::new));
       if (!found.isEmpty()) {
-        return found;
+        return Collections.unmodifiableSet(found);
       }
     }
     return Set.of();

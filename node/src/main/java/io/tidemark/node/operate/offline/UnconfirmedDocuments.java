@@ -139,7 +139,7 @@ public final class UnconfirmedDocuments {
                 : item.ids();
         items.addAll(items(item.namespace(), ids, "", transaction.id()));
       }
-      return items;
+      return List.copyOf(items);
     }
 
     private List<String> ids(

@@ -103,7 +103,7 @@ public final class BackupRetention {
       }
     }
     own.sort(Comparator.comparingLong(this::index));
-    return own;
+    return List.copyOf(own);
   }
 
   /** An encrypted backup is matched only by name, because its key may have been replaced since. */
