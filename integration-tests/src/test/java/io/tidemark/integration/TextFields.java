@@ -16,7 +16,7 @@ final class TextFields {
       overlap period range_size_max range_size_min retention start step to token ttl workers
       closed_through step_limit year_starts zone configuration_index If-Match If-None-Match Tidemark-Void
       kind mode number_at order permission preset rendering reset role series_counter state
-      namespace tenant NamespaceRule.name namespaces/{name} tenants/{tenant}
+      namespace tenant NamespaceRule.name namespaces/{name} tenants/{tenant} ResumeMatchingRequest.pattern
       SnowflakeLayout.epoch AddRequest.name ReplaceRequest.by raft_address members/{name}
       corrects_namespace query.allow_jump query.allow_missing_refs query.dry_run query.encoding
       query.from query.spelling query.unambiguous query.update query.year
