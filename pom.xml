@@ -124,7 +124,7 @@
     <json-schema-validator.version>3.0.9</json-schema-validator.version>
     <vertx-openapi.version>5.2.5</vertx-openapi.version>
     <!-- Fetched by packaging/check-generated-clients. -->
-    <openapi-generator.version>7.29.0</openapi-generator.version>
+    <openapi-generator.version>7.27.0</openapi-generator.version>
 
     <!-- Benchmarks. -->
     <jmh.version>1.37</jmh.version>
