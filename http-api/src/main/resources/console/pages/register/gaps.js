@@ -188,7 +188,7 @@ export function explainButton(namespace, gap, reload) {
       request: (values) => ({
         method: 'POST',
         path: path`/v1/namespaces/${namespace}/gaps/explain`,
-        body: { first: gap.first, ...values, overwrite: !isUnexplained(gap) },
+        body: { first: gap.first, ...values, overwrite: Boolean(gap.reason) },
       }),
     });
     if (explained) toast('Saved the reason.');

@@ -220,7 +220,13 @@ public final class QueryParameters implements QueryCheck {
     private static final Map<String, Set<String>> LATER_NAMES =
         Map.of(
             ISSUING_GROUP,
-            Set.of("closed_through", "overwrite", "immediate_retention", "spelling", "deleted"),
+            Set.of(
+                "closed_through",
+                "overwrite",
+                "immediate_retention",
+                "spelling",
+                "deleted",
+                "ending"),
             "Events",
             Set.of("include_ids"),
             "Files",

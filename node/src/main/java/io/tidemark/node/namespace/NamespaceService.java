@@ -191,7 +191,7 @@ public final class NamespaceService {
     // Another client may have used it already, so take the record and its mark from one view.
     return state.readLocal(view -> {
       NamespaceRecord applied = view.table(NamespaceRecord.TABLE).get(created.key());
-      return outlook.listed(view, applied == null ? created : applied);
+      return listed(view, applied == null ? created : applied);
     });
   }
 

@@ -105,7 +105,13 @@ final class NamespacesResource {
         ending && !deleted
             ? namespaces().listEnding(exchange.context(), limit, consistency, part)
             : namespaces()
-                .list(exchange.context(), limit, Optional.ofNullable(pageToken), consistency, part, deleted);
+                .list(
+                    exchange.context(),
+                    limit,
+                    Optional.ofNullable(pageToken),
+                    consistency,
+                    part,
+                    deleted);
     return new NamespacePage(
         page.namespaces().stream().map(Namespace::of).toList(), page.nextPageToken().orElse(null));
   }
