@@ -89,10 +89,14 @@ public final class RaftFiles {
   /**
    * Returns the stored configuration, or {@link StoredConfiguration#NONE}.
    *
-   * @throws IOException if the file can't be read. Ratis would only log that, and continue with the
-   *     peers it was started with
+   * @throws IOException if the file can't be read
    */
   public StoredConfiguration configuration() throws IOException {
+    return configurationIn(current);
+  }
+
+  /** Like {@link #configuration}, for storage that Ratis has not opened. */
+  public static StoredConfiguration configurationIn(Path current) throws IOException {
     Path file = current.resolve(CONFIGURATION);
     if (!Files.exists(file)) {
       return StoredConfiguration.NONE;

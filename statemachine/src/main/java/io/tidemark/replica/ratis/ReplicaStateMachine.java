@@ -212,6 +212,18 @@ public final class ReplicaStateMachine extends BaseStateMachine {
   }
 
   /**
+   * Halts the node if the stored configuration is damaged. Call this before Ratis starts, which
+   * would fail before {@link #initialize}, and without naming the file.
+   *
+   * @param current Ratis' directory of that name
+   */
+  public void requireReadableConfiguration(Path current) throws IOException {
+    faults.load(() -> {
+      var _ = RaftFiles.configurationIn(current);
+    });
+  }
+
+  /**
    * Rejects a second group. Ratis opens every group whose directory it finds, and would use this
    * state machine for all of them.
    */

@@ -132,6 +132,8 @@ public final class Member implements AutoCloseable {
         new ReplicaStateMachine(
             replicaDirectory(), stores, () -> masterKeys, bounds, faults, listener, listener);
     machine.useDirectoryFsync(directoryFsync);
+    machine.requireReadableConfiguration(
+        raftDirectory().resolve(group.getGroupId().getUuid().toString()).resolve("current"));
     RaftProperties properties = settings(group.getPeers().size()).toProperties();
     elections.accept(properties);
     changes.accept(properties);

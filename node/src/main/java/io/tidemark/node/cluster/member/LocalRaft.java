@@ -2,6 +2,7 @@ package io.tidemark.node.cluster.member;
 
 import io.tidemark.node.cluster.exchange.RaftResponderCheck;
 import io.tidemark.node.cluster.read.AppliedWaits;
+import io.tidemark.node.cluster.start.RaftStorageFiles;
 import io.tidemark.node.cluster.start.SkipAgreement;
 import io.tidemark.node.cluster.start.TransportReport;
 import io.tidemark.node.config.identity.Identity;
@@ -46,6 +47,10 @@ record LocalRaft(
             setup.ports().faults(),
             new WakingListener(setup.ports().listener(), waits, membership, archive),
             setup.ports().events());
+    stateMachine.requireReadableConfiguration(
+        new RaftStorageFiles(
+                setup.directory().raft(), setup.directory().replica(), setup.identity().clusterId())
+            .current());
     archive.readFrom(stateMachine::read);
     MemberExchange exchange =
         new MemberExchange(
