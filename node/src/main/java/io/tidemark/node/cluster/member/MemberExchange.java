@@ -35,6 +35,7 @@ import io.tidemark.node.cluster.read.ReadIndexes;
 import io.tidemark.node.cluster.start.PeerProgressStore;
 import io.tidemark.node.cluster.start.SelfReport;
 import io.tidemark.node.cluster.start.StartExchange;
+import io.tidemark.node.cluster.watch.PeerProgressWatch;
 import io.tidemark.node.config.HostPort;
 import io.tidemark.node.config.identity.DataDirectory;
 import io.tidemark.node.config.identity.Identity;
@@ -76,7 +77,8 @@ final class MemberExchange implements PeerExchange {
       EncryptionKeyReporter keys,
       IssuerFeed issuers,
       Archiver archiver,
-      ProgressWatch progress) {}
+      ProgressWatch progress,
+      PeerProgressWatch peerProgress) {}
 
   /**
    * @param directory must have an identity
@@ -104,6 +106,11 @@ final class MemberExchange implements PeerExchange {
 
   @Override
   public CompletableFuture<Probe.Response> probe(Probe.Request request) {
+    Running now = running;
+    if (now != null && !request.brief()) {
+      // The sender may be an old disk of a member that has registered since the last poll.
+      now.peerProgress().pollIfReadable();
+    }
     Probe.Response response =
         StartExchange.recorded(
             identity(),

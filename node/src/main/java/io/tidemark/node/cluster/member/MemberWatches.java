@@ -175,6 +175,10 @@ final class MemberWatches implements AutoCloseable {
     return ownProgress;
   }
 
+  PeerProgressWatch peerProgress() {
+    return progress;
+  }
+
   RaftState raftState() {
     return log.state();
   }

@@ -195,7 +195,8 @@ public final class RaftMember implements LocalMember, AutoCloseable {
                 reload -> keyReporter.report(reload),
                 issuers,
                 archiver,
-                watches.progress()));
+                watches.progress(),
+                watches.peerProgress()));
     this.transport = setup.transport();
     this.peerIdentity = setup.peerIdentity();
   }

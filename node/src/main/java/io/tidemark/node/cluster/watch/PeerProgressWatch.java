@@ -55,6 +55,15 @@ public final class PeerProgressWatch {
         });
   }
 
+  /** Like {@link #poll}, but keeps the earlier observations if the replica has stopped. */
+  public void pollIfReadable() {
+    try {
+      poll();
+    } catch (IllegalStateException e) {
+      LOG.debug("the progress of other nodes could not be read", e);
+    }
+  }
+
   /** Records the current progress, and writes it to disk. If that fails, the next call retries. */
   public void save() {
     poll();
