@@ -16,8 +16,10 @@ import io.tidemark.core.value.NodeName;
 import io.tidemark.node.cluster.exchange.Probe;
 import io.tidemark.node.cluster.start.ProbeRounds;
 import io.tidemark.node.cluster.start.SkipAgreement;
+import io.tidemark.node.config.Limit;
 import io.tidemark.node.config.NodeConfig;
 import io.tidemark.node.config.NodeConfigs;
+import io.tidemark.node.config.NodeLimits;
 import io.tidemark.node.config.identity.StartRefusedException;
 import io.tidemark.node.log.TestCommands;
 import io.tidemark.replica.disk.SkippedEntries;
@@ -61,7 +63,10 @@ class SkippedEntryTest {
     var _ = cluster.leader().submit(put(PoisonedStore.POISON.value()));
     restartUntilAllFailed();
     cluster.close();
-    cluster.nodes.forEach(node -> node.faults.clear());
+    for (LocalNode node : cluster.nodes) {
+      node.faults.clear();
+      node.config = NodeConfigs.with(node.config, "limits", NodeLimits.DEFAULT);
+    }
   }
 
   @AfterEach
@@ -186,9 +191,11 @@ class SkippedEntryTest {
 
   /**
    * Restarts nodes as a supervisor would. The leader applies the entry first and halts before the
-   * others learn that it was committed, so they fail one after the other.
+   * others learn that it was committed, so they fail one after the other. A node restarts much
+   * faster here than a process does, and would win every election, so it gets a long timeout.
    */
   private void restartUntilAllFailed() {
+    NodeLimits reluctant = new NodeLimits(Map.of(Limit.ELECTION_MILLIS_MAX, 60_000L));
     Map<LocalNode, CompletableFuture<RaftMember>> starts = new HashMap<>();
     Awaitility.await()
         .atMost(LocalCluster.WAIT_MAX.multipliedBy(2))
@@ -199,6 +206,7 @@ class SkippedEntryTest {
             if (fault != null) {
               assertEquals(Fault.Cause.UNEXPECTED, fault.cause(), fault.detail());
               node.close();
+              node.config = NodeConfigs.with(node.config, "limits", reluctant);
               starts.put(node, node.start());
             } else if (start != null && start.isCompletedExceptionally()) {
               // The previous run had not released the port yet.
