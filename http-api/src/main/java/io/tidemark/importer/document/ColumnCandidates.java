@@ -43,7 +43,26 @@ final class ColumnCandidates {
 
   /** Returns nothing if no column of a foreign layout fits the template. */
   List<Integer> numbers() {
-    return preferring(likelyNumbers(), i -> !isNamedByUser(i) || isCertain(i));
+    List<Integer> likely = likelyNumbers();
+    List<Integer> preferred = preferring(likely, i -> !isNamedByUser(i) || isCertain(i));
+    // The numbers may serve as refs too, so naming a column doesn't exclude it by itself.
+    return union(
+        preferred, those(likely, named -> preferred.stream().noneMatch(i -> excludes(i, named))));
+  }
+
+  /** Returns whether a column clearly has the numbers, and not one that the user has named. */
+  private boolean excludes(int position, int named) {
+    return isCertain(position)
+        || (namesDocument(position)
+            && !repeats(position)
+            && !namesDocument(named)
+            && !isHeadedAsNumber(named));
+  }
+
+  private boolean namesDocument(int position) {
+    return isAboutInvoices(position)
+        || has(position, Headings.DOCUMENT_NUMBER)
+        || has(position, Headings.RECEIPT_NUMBER);
   }
 
   /**

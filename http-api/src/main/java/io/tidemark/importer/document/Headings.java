@@ -15,6 +15,8 @@ enum Headings {
       belegfeld 1, (?:(?:n|no|nr|num|numero?) )?(?:d[aei] )?(?:factur[ea]|fatt?ura|faktury)
       """),
   NUMBER("number, num, no, nr, n, nummer, numero?, folio, (?:inv|invoice|piece) ref"),
+  /** May be the document's number, or that of its payment. */
+  RECEIPT_NUMBER("receipt ?(?:number|no|nr|num|id)?"),
   KEY("(?:invoice |document )?id"),
   DOCUMENT_DATE(
       """

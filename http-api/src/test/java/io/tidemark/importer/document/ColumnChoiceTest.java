@@ -247,6 +247,7 @@ final class ColumnChoiceTest {
           Order,Invoice ID / 11,INV-21 / 12, | date= | id=Order
           Number,Lasku / 11,21 / 12, / 13, | ref=Number | id=Lasku id=Number
           Document,Lasku / 11,21 / 12, / 13, | ref=Document | id=Lasku id=Document
+          Order,PO / 11,507 / 12, / 13, | ref=Order | id=PO id=Order
           """)
   void aColumnThatMayHaveOtherNumbersIsAQuestion(String rows, String column, String answers)
       throws Exception {
@@ -263,6 +264,7 @@ final class ColumnChoiceTest {
           Invoice no,Order / 7,81 | Invoice no
           Number,Customer / 7,Oak | Number
           id,Customer / 7,Oak | id
+          Lasku,Viite / 7,7 | Viite
           """)
   void theNumbersMayServeAsRefsToo(String rows, String heading) throws Exception {
     for (String text : inBothOrders(rows)) {
@@ -285,6 +287,29 @@ final class ColumnChoiceTest {
     }
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "Invoice ID, PO number",
+    "Receipt number, PO number",
+    "Lasku, PO number",
+    "Invoice ID, Original invoice",
+    "Invoice ID, Receipt number"
+  })
+  void namingTheNumbersForAnotherFieldDoesNotMakeOthersTheIds(String named, String other)
+      throws Exception {
+    for (String text : inBothOrders(named + "," + other + " / 21, / 22,507 / 23, / 24,")) {
+      for (String field : List.of("ref", "transaction")) {
+        assertEquals(
+            Set.of("id=" + named, "id=" + other),
+            Set.copyOf(answers(text, "column " + field + "=" + named)),
+            text);
+      }
+      assertEquals(
+          List.of("21 21", "22 22", "23 23", "24 24"),
+          ReadFile.of(PLAIN, text, "column ref=" + named, "column id=" + named).documents());
+    }
+  }
+
   @Test
   void aTemplateWithLettersTellsItsIdsFromThoseThatTheyName() throws Exception {
     for (String text : inBothOrders("Name,Origin / F2026-002, / F2026-003,F2025-001")) {
@@ -302,7 +327,10 @@ final class ColumnChoiceTest {
             .collect(Collectors.joining("\n", "Order,Lasku\n", "\n1600,21"));
 
     assertEquals(List.of("id=Order", "id=Lasku"), answers(text));
-    assertEquals(List.of("21 1600"), ReadFile.of(PLAIN, text, "column ref=Order").documents());
+    assertEquals(List.of("id=Lasku", "id=Order"), answers(text, "column ref=Order"));
+    assertEquals(
+        List.of("21 1600"),
+        ReadFile.of(PLAIN, text.replace("Lasku", "Invoice ID"), "column ref=Order").documents());
   }
 
   @Test
