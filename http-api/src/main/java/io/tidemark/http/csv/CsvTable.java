@@ -51,7 +51,10 @@ public final class CsvTable<T> {
     return documents(format, UnaryOperator.identity());
   }
 
-  /** Returns the table of documents, with {@code who} applied to each principal. */
+  /**
+   * Returns the table of documents, with {@code who} applied to each principal. In a plain cell, a
+   * name that looks like a formula gets an apostrophe.
+   */
   public static CsvTable<ListedDocument> documents(CsvFormat format, UnaryOperator<String> who) {
     return new CsvTable<>(
         format,
@@ -79,7 +82,7 @@ public final class CsvTable<T> {
                     document.date(),
                     document.state(),
                     document.issuedAt(),
-                    document.by() == null ? null : who.apply(document.by()),
+                    document.by() == null ? null : name(format, who, document.by()),
                     document.reason(),
                     document.corrects(),
                     document.correctsNamespace(),
@@ -132,9 +135,19 @@ public final class CsvTable<T> {
 
   private static String escaped(CsvFormat format, @Nullable Object value) {
     String text = Objects.toString(value, "");
+    return format.text(withApostrophe(format, text));
+  }
+
+  private static String name(CsvFormat format, UnaryOperator<String> who, String principal) {
+    String name = who.apply(principal);
+    return name.equals(principal) ? principal : withApostrophe(format, name);
+  }
+
+  /** A file for a spreadsheet needs no apostrophe, because it has string constants. */
+  private static String withApostrophe(CsvFormat format, String text) {
     return !format.excel() && !text.isEmpty() && FORMULAS.indexOf(text.charAt(0)) >= 0
         ? "'" + text
-        : format.text(text);
+        : text;
   }
 
   /** Returns the beginning of the file. */

@@ -2,6 +2,7 @@ package io.tidemark.http.csv;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.tidemark.http.api.register.CorrectingDocument;
 import io.tidemark.http.api.register.Gap;
 import io.tidemark.http.api.register.ListedDocument;
 import java.time.Instant;
@@ -42,11 +43,44 @@ final class CsvTableTest {
             "7",
             "bills",
             List.of("8", "9"),
-            List.of());
+            List.of(
+                new CorrectingDocument("8", "bills", "issued"),
+                new CorrectingDocument("9", "bills", "issued")));
     assertEquals(
         "-001,\"=a,b\",t,B,2026,2026-12-18,cancelled,2026-12-18T12:00:00Z,shop,typo,7,bills,\"8,"
             + " 9\"\r\n",
         CsvTable.documents(CsvFormat.PLAIN).rows(List.of(document)));
+  }
+
+  @Test
+  void aNameThatLooksLikeAFormulaIsEscapedOnce() {
+    assertEquals("'=1+1 (k)", byCell(CsvFormat.PLAIN, "=1+1 (k)"));
+    assertEquals("\"=\"\"=1+1 (k)\"\"\"", byCell(EXCEL, "=1+1 (k)"));
+    assertEquals("Shop (k)", byCell(CsvFormat.PLAIN, "Shop (k)"));
+  }
+
+  private static String byCell(CsvFormat format, String name) {
+    ListedDocument document =
+        new ListedDocument(
+            "1",
+            "r",
+            "t",
+            "B",
+            "2026",
+            "2026-12-18",
+            "issued",
+            TIME,
+            "k",
+            null,
+            null,
+            null,
+            null,
+            null,
+            List.of(),
+            List.of());
+    return CsvTable.documents(format, _ -> name)
+        .rows(List.of(document))
+        .split(String.valueOf(format.separator()), -1)[8];
   }
 
   @ParameterizedTest
