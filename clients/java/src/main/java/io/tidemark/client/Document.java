@@ -22,6 +22,7 @@ public final class Document {
   private final Optional<String> correctsNamespace;
   private final List<String> correctedBy;
   private final List<String> cancelledCorrections;
+  private final List<State> correctionStates;
 
   /** The state of a document. */
   public enum State {
@@ -61,12 +62,15 @@ public final class Document {
     this.correctsNamespace = json.optionalText("corrects_namespace");
     this.correctedBy = List.copyOf(json.texts("corrected_by"));
     List<String> cancelled = new ArrayList<>();
+    List<State> states = new ArrayList<>();
     for (JsonObject correction : json.objects("corrections")) {
-      if (State.of(correction.text("state")) == State.CANCELLED) {
+      states.add(State.of(correction.text("state")));
+      if (states.getLast() == State.CANCELLED) {
         cancelled.add(correction.requiredText("id"));
       }
     }
     this.cancelledCorrections = List.copyOf(cancelled);
+    this.correctionStates = List.copyOf(states);
   }
 
   static Document read(JsonObject json) throws MalformedResponseException {
@@ -141,6 +145,14 @@ public final class Document {
   /** Returns those of {@link #correctedBy} that were cancelled. */
   public List<String> cancelledCorrections() {
     return cancelledCorrections;
+  }
+
+  /**
+   * Returns whether the correction at this index of {@link #correctedBy} was cancelled. Its ID
+   * doesn't tell, because two namespaces can have the same one. Old nodes send no states.
+   */
+  boolean isCorrectionCancelled(int index) {
+    return index < correctionStates.size() && correctionStates.get(index) == State.CANCELLED;
   }
 
   @Override

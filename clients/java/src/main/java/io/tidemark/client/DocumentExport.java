@@ -10,6 +10,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /**
  * Writes documents as CSV, one page at a time. Each page is a request of its own, so an export of
@@ -98,8 +99,13 @@ final class DocumentExport {
         document.reason().orElse(""),
         document.corrects().orElse(""),
         document.correctsNamespace().orElse(""),
-        document.correctedBy().stream()
-            .map(id -> document.cancelledCorrections().contains(id) ? id + " (cancelled)" : id)
-            .collect(Collectors.joining(", ")));
+        corrections(document));
+  }
+
+  private static String corrections(Document document) {
+    List<String> ids = document.correctedBy();
+    return IntStream.range(0, ids.size())
+        .mapToObj(i -> ids.get(i) + (document.isCorrectionCancelled(i) ? " (cancelled)" : ""))
+        .collect(Collectors.joining(", "));
   }
 }

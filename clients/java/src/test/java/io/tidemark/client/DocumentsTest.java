@@ -124,6 +124,22 @@ final class DocumentsTest {
   }
 
   @Test
+  void anExportMarksCorrectionsByPosition() throws IOException {
+    scriptOk(
+        "{'documents':[{'id':'0','corrected_by':['7']},"
+            + "{'id':'1','corrected_by':['2','2'],'corrections':"
+            + "[{'id':'2','namespace':'a','state':'issued'},"
+            + "{'id':'2','namespace':'b','state':'cancelled'}]}]}");
+    ByteArrayOutputStream out = new ByteArrayOutputStream();
+
+    documents.export(DocumentFilter.all(), CsvFormat.PLAIN, out);
+
+    assertEquals(
+        List.of("0,,,,,,issued,,,,,,7", "1,,,,,,issued,,,,,,\"2, 2 (cancelled)\""),
+        out.toString(StandardCharsets.UTF_8).lines().skip(1).toList());
+  }
+
+  @Test
   void anExportReportsAFailureOfTheStreamOrOfTheCluster() throws IOException {
     OutputStream out = OutputStream.nullOutputStream();
     out.close();
