@@ -612,13 +612,18 @@ tests:
     promql_expr_test:
       - {expr: 'ALERTS{alertstate="firing"}', eval_time: 30m, exp_samples: []}
 
-  - name: an issuer's clock and certificate, and a member whose checks hang
+  - name: an issuer's clock and certificates, and a member whose checks hang
     interval: 15s
     input_series:
       - {series: 'tidemark_raft_leader_known{job="tidemark", node="n1"}', values: '1x300'}
       - {series: 'tidemark_node_info{job="tidemark", node="i1", role="issuer"}', values: '1x40'}
       - {series: 'tidemark_clock_offset_seconds{job="tidemark", node="i1"}', values: '-20x40'}
       - {series: 'tidemark_https_certificate_seconds{job="tidemark", node="i1"}', values: '86400x40'}
+      # 29 days are too few, and 31 are enough. A member is left to its finding.
+      - {series: 'tidemark_peer_certificate_seconds{job="tidemark", node="i1"}', values: '2505600x40'}
+      - {series: 'tidemark_node_info{job="tidemark", node="i2", role="issuer"}', values: '1x40'}
+      - {series: 'tidemark_peer_certificate_seconds{job="tidemark", node="i2"}', values: '2678400x40'}
+      - {series: 'tidemark_peer_certificate_seconds{job="tidemark", node="n1"}', values: '2505600x40'}
       - {series: 'tidemark_findings_age_seconds{job="tidemark", node="n1"}', values: '0+15x40'}
     promql_expr_test:
       - expr: 'ALERTS{alertstate="firing"}'
@@ -626,4 +631,5 @@ tests:
         exp_samples:
           - {labels: 'ALERTS{alertname="TidemarkClockOff", alertstate="firing", job="tidemark", node="i1", severity="warning"}', value: 1}
           - {labels: 'ALERTS{alertname="TidemarkHttpsCertificateEndsSoon", alertstate="firing", job="tidemark", node="i1", severity="warning"}', value: 1}
+          - {labels: 'ALERTS{alertname="TidemarkCertificateEndsSoon", alertstate="firing", job="tidemark", node="i1", severity="warning"}', value: 1}
           - {labels: 'ALERTS{alertname="TidemarkFindingsStale", alertstate="firing", job="tidemark", node="n1", severity="warning"}', value: 1}

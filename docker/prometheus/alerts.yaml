@@ -365,7 +365,12 @@ groups:
           action: "Repair the store, or force the mode async: docs/operations/archive.md, When the store is down."
 
       - alert: TidemarkCertificateEndsSoon
-        expr: tidemark:finding{job="tidemark", cause="peer_certificate"}
+        # Issuers have no findings of their own.
+        expr: >-
+          tidemark:finding{job="tidemark", cause="peer_certificate"}
+          or label_replace(tidemark_peer_certificate_seconds{job="tidemark"} < 30 * 86400
+          and on (node) tidemark_node_info{job="tidemark", role="issuer"},
+          "severity", "warning", "", "")
         for: 5m
         labels: {severity: "{{ $labels.severity }}"}
         annotations:
