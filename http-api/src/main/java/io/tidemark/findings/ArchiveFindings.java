@@ -126,7 +126,9 @@ final class ArchiveFindings {
                 writer.error() == null
                     ? ""
                     : "; %s can't write it: %s".formatted(writer.node(), writer.error()));
-    if (report.mode().equals(ArchiveMode.SYNC.word()) && lag > SYNC_LAG_CRITICAL_MILLIS) {
+    boolean blocks =
+        report.mode().equals(ArchiveMode.SYNC.word()) && lag > SYNC_LAG_CRITICAL_MILLIS;
+    if (blocks) {
       found.add(
           Severity.CRITICAL,
           Condition.ARCHIVE_BLOCKS,
@@ -135,14 +137,16 @@ final class ArchiveFindings {
           Remedy.run(
               "Requests fail until it catches up. Repair the store, or give up exact restores",
               "tidemark archive set-mode async --force"));
-    } else if (writer.error() != null || lag > LAG_WARNING_MILLIS || !report.restorable()) {
+    }
+    boolean behind = writer.error() != null || lag > LAG_WARNING_MILLIS;
+    if (!report.restorable() || (behind && !blocks)) {
       found.add(
           lag > LAG_CRITICAL_MILLIS || (writer.error() != null && !report.restorable())
               ? Severity.CRITICAL
               : Severity.WARNING,
           report.restorable() ? Condition.ARCHIVE_BEHIND : Condition.ARCHIVE_UNRESTORABLE,
           null,
-          summary,
+          blocks ? "The archive is not known to be restorable" : summary,
           writer.error() == null
               ? FOLLOW
               : Remedy.of(

@@ -87,7 +87,9 @@ final class NamespaceFindings {
 
   /** Whoever monitors the cluster must know which namespace to report, in any tenant. */
   private static boolean maySeeName(Caller caller, NamespaceKey key) {
-    return caller.grants().allow(Permission.MONITOR, null) || mayRead(caller, key);
+    return caller.monitorsAllTenants()
+        || (key.tenant().equals(caller.tenant()) && caller.grants().allow(Permission.MONITOR, null))
+        || mayRead(caller, key);
   }
 
   private static boolean mayRead(Caller caller, NamespaceKey key) {

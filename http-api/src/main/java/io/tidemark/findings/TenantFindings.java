@@ -1,11 +1,11 @@
 package io.tidemark.findings;
 
-import io.tidemark.access.Permission;
 import io.tidemark.core.value.TenantId;
 import io.tidemark.http.api.cluster.Findings.Severity;
 import io.tidemark.node.operate.TenantReport;
 import io.tidemark.node.operate.TenantReport.KeyExpiry;
 import io.tidemark.node.operate.TenantReport.QuotaUse;
+import io.tidemark.node.operate.meter.TenantMeters;
 import io.tidemark.node.service.request.Caller;
 import java.time.Duration;
 import java.time.Instant;
@@ -19,13 +19,14 @@ final class TenantFindings {
   private static final Duration KEY_NOTICE = Duration.ofDays(7);
   private static final double QUOTA_SHARE_MAX = 0.9;
 
-  /** Each check reports only its most urgent findings. */
-  private static final int FINDINGS_MAX = 10;
+  /** Each check reports its most urgent findings, as many as the gauges have series. */
+  private static final int FINDINGS_MAX = TenantMeters.SERIES_MAX;
 
   private TenantFindings() {}
 
   static void add(FindingList found, TenantReport report, Caller caller, Instant now) {
-    Predicate<TenantId> visible = tenant -> caller.maySee(tenant, Permission.MONITOR);
+    Predicate<TenantId> visible =
+        tenant -> tenant.equals(caller.tenant()) || caller.monitorsAllTenants();
     List<KeyExpiry> keys =
         report.keys().stream().filter(key -> key.end().isBefore(now.plus(KEY_NOTICE))).toList();
     keys.stream()

@@ -189,6 +189,22 @@ final class DiagnosisTest {
   }
 
   @Test
+  void anArchiveThatBlocksRequestsCanAlsoBeUnrestorable() throws IOException {
+    FakeArchiveControl writer = new FakeArchiveControl();
+    writer.baseMillis = NOW.toEpochMilli();
+    writer.lagMillis = 60_000;
+    assertEquals("critical", archiveSeverities(ArchiveMode.SYNC, writer, true));
+
+    writer.hasBase = false;
+    Diagnosis diagnosis = of("enforce", UP, UP);
+    diagnosis.checkArchive(
+        new ArchiveService.Status(ArchiveMode.SYNC, null, true, false, 0, writer.status()), true);
+
+    assertEquals(List.of("critical archive null", "warning archive null"), summary(diagnosis));
+    assertEquals("The archive is not known to be restorable", bad(diagnosis).getLast().message());
+  }
+
+  @Test
   void anOldBaseAndRepairedDamageAreWarningsButHavingNoArchiveIsNot() throws IOException {
     FakeArchiveControl writer = new FakeArchiveControl();
     assertEquals("", archiveSeverities(ArchiveMode.OFF, writer, false));
@@ -410,13 +426,30 @@ final class DiagnosisTest {
         seenBy(Role.MONITOR, state).stream().map(Finding::message).toList());
   }
 
+  @Test
+  void theMonitorOfOneTenantSeesOnlyItsNamespaces() throws IOException {
+    StateReport state =
+        state(
+            0, 0, risk("acme", "orders", Cause.EXHAUSTED), risk("shop", "cards", Cause.EXHAUSTED));
+
+    assertEquals(
+        List.of("cards", "null"),
+        seenBy(Role.MONITOR, new TenantId("shop"), state).stream()
+            .map(each -> String.valueOf(each.namespace()))
+            .toList());
+  }
+
   private static List<Finding> seenBy(Role role, StateReport state) throws IOException {
+    return seenBy(role, TenantId.DEFAULT, state);
+  }
+
+  private static List<Finding> seenBy(Role role, TenantId tenant, StateReport state)
+      throws IOException {
     Grants grants = new Grants(List.of(new Grant(role)));
     Diagnosis diagnosis = of("enforce", UP, UP);
     diagnosis.checkState(
         state,
-        new Caller(
-            new Principal("key:a"), TenantId.DEFAULT, grants, false, "", "", IdQuota.UNLIMITED));
+        new Caller(new Principal("key:a"), tenant, grants, false, "", "", IdQuota.UNLIMITED));
     return bad(diagnosis);
   }
 

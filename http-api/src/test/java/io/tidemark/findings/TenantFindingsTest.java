@@ -15,6 +15,7 @@ import io.tidemark.node.service.request.Caller;
 import io.tidemark.node.service.request.IdQuota;
 import java.time.Instant;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 final class TenantFindingsTest {
@@ -49,6 +50,30 @@ final class TenantFindingsTest {
             List.of("An API key of another tenant expires soon", "tidemark cluster findings"),
             List.of("Another tenant has nearly used up a quota", "tidemark cluster findings")),
         shownTo(Caller.ANYONE));
+  }
+
+  @Test
+  void theMonitorOfOneTenantIsNotToldOfAnother() {
+    assertEquals(shownTo(Caller.ANYONE), shownTo(MONITOR.in(new TenantId("shop"))));
+  }
+
+  @Test
+  void asManyTenantsAreReportedAsTheGaugesCover() {
+    List<TenantId> tenants = IntStream.range(0, 201).mapToObj(i -> new TenantId("t" + i)).toList();
+    TenantReport report =
+        new TenantReport(
+            tenants.stream().map(each -> new QuotaUse(each, Quota.NAMESPACES, 10, 10)).toList(),
+            tenants.stream().map(each -> new KeyExpiry(each, Instant.EPOCH)).toList());
+    FindingList found = new FindingList(true);
+
+    TenantFindings.add(found, report, MONITOR, Instant.EPOCH);
+
+    for (String check : List.of("keys", "quotas")) {
+      assertEquals(
+          200,
+          found.toFindings().findings().stream().filter(each -> each.check().equals(check)).count(),
+          check);
+    }
   }
 
   /** Returns each finding's message and command. */

@@ -372,7 +372,32 @@ final class AccessTest extends SharedServer {
     server.node.keys.create("root", TenantId.DEFAULT, Grants.ROOT);
     String body = "{\"grants\":[{\"role\":\"cluster-auditor\"}]}";
     assertFalse(send("POST", "/v1/keys", "root", body).json().has("warnings"));
-    // Only an earlier release stores such a key.
+    AccessKeyId id = storeOlderKey(Role.CLUSTER_AUDITOR);
+    Reply flagged = send("GET", "/v1/keys/" + id + "?tenant=acme", "root", "");
+    assertTrue(
+        flagged
+            .json()
+            .at("/warnings/0")
+            .asString()
+            .startsWith("role cluster-auditor is cluster-wide"),
+        flagged::body);
+  }
+
+  @Test
+  void onlyAMonitorOfTheDefaultTenantScrapesOtherTenants() throws Exception {
+    storeOlderKey(Role.MONITOR);
+    server.node.keys.create("cluster", TenantId.DEFAULT, grants(Role.MONITOR));
+    server.node.keys.create("miller", new TenantId("mill"), grants(Role.ISSUER));
+    send("POST", "/generate", "miller", "");
+
+    assertTrue(send("GET", "/metrics", "cluster", "").body().contains("tenant=\"mill\""));
+    Reply limited = send("GET", "/metrics", "acme", "");
+    assertEquals(200, limited.status());
+    assertFalse(limited.body().contains("tenant=\"mill\""));
+  }
+
+  /** Gives the key "acme" a cluster-wide role, as only an earlier release could. */
+  private AccessKeyId storeOlderKey(Role role) {
     server.node.keys.create("acme", ACME, NOTHING);
     ApiKeyText key = NamedKeys.key("acme");
     AccessKeyId id = key.id();
@@ -380,7 +405,7 @@ final class AccessTest extends SharedServer {
         new ApiKeyRecord(
             id,
             ACME,
-            new Terms("", grants(Role.CLUSTER_AUDITOR), List.of(), 0),
+            new Terms("", grants(role), List.of(), 0),
             new Secrets(key.hash(), null, 0),
             new Lifetime(0, "", 0),
             0,
@@ -391,14 +416,7 @@ final class AccessTest extends SharedServer {
         .log
         .store()
         .writeOnly(tables -> tables.table(ApiKeyRecord.TABLE).put(id, old));
-    Reply flagged = send("GET", "/v1/keys/" + id + "?tenant=acme", "root", "");
-    assertTrue(
-        flagged
-            .json()
-            .at("/warnings/0")
-            .asString()
-            .startsWith("role cluster-auditor is cluster-wide"),
-        flagged::body);
+    return id;
   }
 
   @Test

@@ -50,7 +50,7 @@ final class ProcessResource {
       content = @Content(mediaType = ResponseFactory.PLAIN, schema = @Schema(type = "string")))
   HttpResponse<?> getMetrics(Exchange exchange) {
     String all = registry.scrape(EXPOSITION);
-    boolean granted = exchange.context().caller().grants().allow(Permission.MONITOR, null);
+    boolean granted = exchange.context().caller().monitorsAllTenants();
     return responses.text(exchange, EXPOSITION, granted ? all : withoutOtherTenants(all));
   }
 

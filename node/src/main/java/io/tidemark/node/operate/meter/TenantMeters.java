@@ -28,7 +28,7 @@ public final class TenantMeters {
   public static final long POLL_MILLIS = 5_000;
 
   /** Each gauge has only this many series, the most urgent ones. */
-  static final int SERIES_MAX = 200;
+  public static final int SERIES_MAX = 200;
 
   private final PacedScan scans;
   private final Series<QuotaUse> used;

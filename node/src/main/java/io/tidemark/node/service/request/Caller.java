@@ -111,6 +111,15 @@ public record Caller(
     return tenant.equals(owner) || grants.allow(permission, null);
   }
 
+  /**
+   * Returns whether metrics and findings may name every tenant and its namespaces. Older releases
+   * let any tenant grant the role monitor, so it counts only in the default tenant.
+   */
+  public boolean monitorsAllTenants() {
+    return grants.isRoot()
+        || (tenant.equals(TenantId.DEFAULT) && grants.allow(Permission.MONITOR, null));
+  }
+
   /** Returns whether the caller may be shown the IDs of a namespace. */
   public boolean mayReadOrIssue(NamespaceName namespace) {
     return may(Permission.READ, namespace) || may(Permission.ISSUE, namespace);
