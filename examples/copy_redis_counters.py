@@ -3,13 +3,16 @@
 
 usage: copy_redis_counters.py REDIS_URL TIDEMARK_URL PATTERN
 
-A URL is redis://[:PASSWORD@]HOST:PORT[/DB], or rediss://... for TLS. Redis is only read, and no counter in Tidemark is
-lowered, so it is safe to repeat. Exits with 1 if a key wasn't copied, or none matched.
+A URL is redis://[:PASSWORD@]HOST:PORT[/DB], or rediss://... for TLS. Redis is only read, and no
+counter in Tidemark is lowered, so it is safe to repeat. Exits with 1 if a key wasn't copied, or
+none matched.
 """
+
 import collections
 import itertools
 import re
 import sys
+from collections.abc import Iterator
 
 import redis
 
@@ -18,48 +21,60 @@ BATCH = 500
 COUNTER = re.compile(rb"0|[1-9][0-9]*")
 
 
-def pipelined(server, commands):
+def pipelined(server: redis.Redis, commands: list[tuple[object, ...]]) -> list[object]:
     """Returns the response to each command, or its error."""
     pipeline = server.pipeline(transaction=False)
     for command in commands:
         pipeline.execute_command(*command)
-    return pipeline.execute(raise_on_error=False)
+    return list(pipeline.execute(raise_on_error=False))
 
 
-def copy(source, target, keys):
+def copy(
+    source: redis.Redis, target: redis.Redis, keys: list[bytes]
+) -> Iterator[tuple[bytes, str, object]]:
     """Yields each key with its outcome, and the reason if it failed."""
     values = {}
-    for key, value in zip(keys, pipelined(source, [("GET", key) for key in keys])):
+    for key, value in zip(keys, pipelined(source, [("GET", key) for key in keys]), strict=True):
         if isinstance(value, bytes) and COUNTER.fullmatch(value):
             values[key] = int(value)
         else:
-            yield key, "failed", "it is gone" if value is None else "its value is no integer from 0 up"
+            reason = "it is gone" if value is None else "its value is no integer from 0 up"
+            yield key, "failed", reason
 
     refused = {}
-    for key, response in zip(values, pipelined(target, [("SET", *pair) for pair in values.items()])):
+    for key, response in zip(
+        values, pipelined(target, [("SET", *pair) for pair in values.items()]), strict=True
+    ):
         if isinstance(response, Exception):
             refused[key] = response
         else:
             yield key, "copied", None
 
     # SET refuses a lower value, and a raise that it has already made.
-    for key, last in zip(refused, pipelined(target, [("GET", key) for key in refused])):
+    for key, last in zip(
+        refused, pipelined(target, [("GET", key) for key in refused]), strict=True
+    ):
         if isinstance(last, bytes) and int(last) >= values[key]:
             yield key, "copied" if int(last) == values[key] else "ahead", None
         else:
             yield key, "failed", refused[key]
 
 
-def main(source_url, target_url, pattern):
-    source, target = (redis.Redis.from_url(url, socket_timeout=60) for url in (source_url, target_url))
+def main(source_url: str, target_url: str, pattern: str) -> int:
+    source, target = (
+        redis.Redis.from_url(url, socket_timeout=60) for url in (source_url, target_url)
+    )
     keys = iter(dict.fromkeys(source.scan_iter(pattern, count=BATCH)))  # SCAN can repeat a key.
-    counts = collections.Counter()
+    counts: collections.Counter[str] = collections.Counter()
     while batch := list(itertools.islice(keys, BATCH)):
         for key, outcome, reason in copy(source, target, batch):
             counts[outcome] += 1
             if reason:
                 print(f"not copied: {key.decode(errors='backslashreplace')}: {reason}")
-    print(f"{counts['copied']} copied, {counts['ahead']} already higher, {counts['failed']} not copied")
+    print(
+        f"{counts['copied']} copied, {counts['ahead']} already higher, "
+        f"{counts['failed']} not copied"
+    )
     return 1 if counts["failed"] or not counts else 0
 
 
