@@ -313,6 +313,10 @@ final class AdviceWorksTest {
     node.ok("namespace delete requested --yes" + SHOP);
     node.follow(node.error("generate --namespace requested" + SHOP));
     assertEquals("Q1", generate("requested", ""));
+
+    node.ok("namespace delete requested --yes" + SHOP);
+    node.follow(node.error("namespace put requested kind=ulid" + SHOP));
+    assertTrue(generate("requested", "").startsWith("Q"));
   }
 
   @Test
