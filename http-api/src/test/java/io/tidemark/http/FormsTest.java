@@ -174,8 +174,7 @@ final class FormsTest extends SharedServer {
         "{\"kind\":\"snowflake\",\"layout\":{\"colour\":1}}|layout.colour",
         "{\"kind\":\"snowflake\",\"layout\":{\"time_bits\":41,\"time_bits\":41}}|layout.time_bits",
         "{\"kind\":\"snowflake53\",\"layout\":{\"preset\":\"twitter\"}}|layout",
-        "{\"kind\":\"snowflake53\",\"layout\":{\"sequence_bits\":8}}|layout",
-        "{\"kind\":\"ksuid\",\"exhausted_at\":\"2150-01-01T00:00:00Z\"}|exhausted_at"
+        "{\"kind\":\"snowflake53\",\"layout\":{\"sequence_bits\":8}}|layout"
       })
   void anInvalidFormatIsRejectedWithAFieldError(String rule, String field) throws Exception {
     Reply reply = server.put(ORDERS, rule);

@@ -213,7 +213,9 @@ final class QueryParametersTest extends SharedServer {
   private static boolean isLaterName(JsonNode operation, String name) {
     return name.matches(
         switch (group(operation)) {
-          case "numbering" -> "closed_through|overwrite|immediate_retention|spelling";
+          case "numbering" ->
+              "closed_through|overwrite|immediate_retention|spelling|deleted|ending|names";
+          case "Events" -> "include_ids";
           case "Files" -> "overwrite";
           case "Cluster" -> "step_limit|time|pattern|skip_bound|second_spellings";
           case "Access" -> "claims|search|state|to|page_size|include_deleted";

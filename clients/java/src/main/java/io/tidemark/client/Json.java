@@ -247,7 +247,7 @@ final class Json {
         }
         json.append(items.isEmpty() ? "[]" : "]");
       }
-      default -> json.append(value == NULL ? "null" : value);
+      case null, default -> json.append(value == NULL ? "null" : value);
     }
   }
 
