@@ -186,7 +186,7 @@ function downloadButton(what, request, nameParts) {
       html`
         <p>${code(fileName)} has all ${what} that the filters select.</p>
         <div>
-          <button type="button" @click=${save({ excel: 'true', separator, names: 'true' })}>${icon('download')}CSV for spreadsheets</button>
+          <button type="button" @click=${save({ excel: 'true', separator, include_names: 'true' })}>${icon('download')}CSV for spreadsheets</button>
           <small>Names people and applications, and opens in Excel with leading zeros and accents intact.</small>
         </div>
         <div>

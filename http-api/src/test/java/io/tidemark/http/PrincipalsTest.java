@@ -59,8 +59,10 @@ final class PrincipalsTest extends SharedServer {
       assertTrue(plain.contains("," + key + ","), plain);
       assertEquals(
           plain.replace(key, "shop (%s)".formatted(key)),
-          server.get(list + "?names=true", "Accept", "text/csv", "X-API-Key", "shop").body());
-      assertEquals(422, server.get(list + "?names=true", "X-API-Key", "shop").status());
+          server
+              .get(list + "?include_names=true", "Accept", "text/csv", "X-API-Key", "shop")
+              .body());
+      assertEquals(422, server.get(list + "?include_names=true", "X-API-Key", "shop").status());
     }
   }
 

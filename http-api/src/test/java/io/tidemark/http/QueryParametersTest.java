@@ -161,6 +161,14 @@ final class QueryParametersTest extends SharedServer {
                 "(GET|PATCH) .*|.*/(import|import-file|reconcile|raise|continue|resume)"));
   }
 
+  @Test
+  void aRuleWithADryRunInItsBodyIsNotStored() throws Exception {
+    Reply reply = server.put("/v1/namespaces/tried", "{\"kind\":\"ulid\",\"dry_run\":true}");
+
+    assertEquals(List.of("dry_run"), reply.json().path("errors").findValuesAsString("field"));
+    assertEquals(404, server.get("/v1/namespaces/tried").status());
+  }
+
   @ParameterizedTest
   @MethodSource("writes")
   void noWriteIgnoresADryRunInItsBody(String route) throws Exception {
@@ -214,7 +222,7 @@ final class QueryParametersTest extends SharedServer {
     return name.matches(
         switch (group(operation)) {
           case "numbering" ->
-              "closed_through|overwrite|immediate_retention|spelling|deleted|ending|names";
+              "closed_through|overwrite|immediate_retention|spelling|deleted|ending|include_names";
           case "Events" -> "include_ids";
           case "Files" -> "overwrite";
           case "Cluster" -> "step_limit|time|pattern|skip_bound|second_spellings";

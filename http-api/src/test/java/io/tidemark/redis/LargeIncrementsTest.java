@@ -26,7 +26,7 @@ final class LargeIncrementsTest {
       redis.expect("INCRBY a 1 => :2");
       stepNanos.set(step.toNanos());
       // Every command that reaches the node now ends at once, whatever the node holds.
-      node.problem = Problem.unavailable(Problem.Code.NO_QUORUM, "reached");
+      node.problem = Problem.refused(Problem.Code.STATE_FULL, "reached");
       redis.expect(
           """
           INCRBY a 200 => .*reached

@@ -227,7 +227,7 @@ public final class QueryParameters implements QueryCheck {
                 "spelling",
                 "deleted",
                 "ending",
-                "names"),
+                "include_names"),
             "Events",
             Set.of("include_ids"),
             "Files",

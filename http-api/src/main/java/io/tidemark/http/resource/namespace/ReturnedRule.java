@@ -22,8 +22,11 @@ record ReturnedRule(OptionalLong highWaterMark) {
 
   private static final List<String> RULE_FIELDS = fieldsOf(RuleRequest.class).toList();
 
+  /** Ignoring {@code dry_run} would make a change that the caller only meant to try. */
   private static final List<String> STATUS_FIELDS =
-      fieldsOf(Namespace.class).filter(field -> !RULE_FIELDS.contains(field)).toList();
+      fieldsOf(Namespace.class)
+          .filter(field -> !RULE_FIELDS.contains(field) && !field.equals("dry_run"))
+          .toList();
 
   /** Written by hand, these would mean a precondition and a raise, so they stay errors. */
   private static final List<String> MISTAKABLE_FIELDS = List.of("generation", "high_water_mark");

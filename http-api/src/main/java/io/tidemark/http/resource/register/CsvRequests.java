@@ -39,7 +39,7 @@ final class CsvRequests {
 
   /** Returns how the file shows a principal. Names need not be unique, so the key's id stays. */
   static UnaryOperator<String> who(Services services, Exchange exchange, @Nullable String names) {
-    if (!Requests.flag("names", names)) {
+    if (!Requests.flag("include_names", names)) {
       return UnaryOperator.identity();
     }
     AccessControlService access = services.open().access();
@@ -54,7 +54,7 @@ final class CsvRequests {
   static void rejectFormat(Exchange exchange) {
     reject(
         exchange,
-        List.of("excel", "separator", "names"),
+        List.of("excel", "separator", "include_names"),
         "applies only to CSV; send Accept: " + CSV);
   }
 

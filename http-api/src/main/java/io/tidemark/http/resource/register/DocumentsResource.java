@@ -102,7 +102,7 @@ final class DocumentsResource {
           String order,
       @QueryValue @Nullable String excel,
       @QueryValue @Nullable String separator,
-      @QueryValue @Nullable String names,
+      @QueryValue("include_names") @Nullable String names,
       @QueryValue(defaultValue = "100") @Min(1) @Max(DocumentService.PAGE_MAX) int limit,
       @QueryValue("page_token") @Nullable String pageToken) {
     String mediaType =

@@ -92,7 +92,7 @@ final class GapsResource {
       @QueryValue @Nullable String to,
       @QueryValue @Nullable String excel,
       @QueryValue @Nullable String separator,
-      @QueryValue @Nullable String names,
+      @QueryValue("include_names") @Nullable String names,
       @QueryValue(defaultValue = "1000") @Min(1) @Max(1_000) int limit,
       @QueryValue("page_token") @Nullable String pageToken) {
     String mediaType =
