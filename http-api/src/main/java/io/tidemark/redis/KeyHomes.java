@@ -15,7 +15,6 @@ import io.tidemark.redis.Counters.Client;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -45,6 +44,13 @@ final class KeyHomes {
       return new Cached(
           caller.tenant(), permanent ? Principal.ANONYMOUS : caller.principal(), key.identity());
     }
+  }
+
+  /** Handles a key that has a namespace. */
+  interface IfStored<T> {
+
+    /** Returns the result, or null to look for the namespace again. */
+    @Nullable Result<T> apply(RedisKey key);
   }
 
   /** Handles a key that has no namespace yet. */
@@ -87,7 +93,7 @@ final class KeyHomes {
       Client client,
       RedisKey key,
       Set<Permission> permissions,
-      Function<RedisKey, Result<T>> ifStored,
+      IfStored<T> ifStored,
       IfVacant<T> ifVacant) {
     for (int attempt = 1; attempt <= ATTEMPTS_MAX; attempt++) {
       boolean confirmed = attempt > 1;
@@ -118,6 +124,17 @@ final class KeyHomes {
     return Result.failure(
         Problem.unavailable(
             Problem.Code.NO_QUORUM, "namespace %s was changed concurrently".formatted(key.name())));
+  }
+
+  /**
+   * Returns whether a namespace that exists is known to be the key's. Below the level of spellings,
+   * a missing one counts as stored, and another spelling may have created it since. Blocks.
+   */
+  boolean isHome(Client client, RedisKey key, NamespaceName name) {
+    return client.login().counters().home(client, key, Consistency.LOCAL)
+            instanceof Result.Success<CounterHome>(CounterHome home)
+        && !home.vacant()
+        && home.name().equals(name.value());
   }
 
   /** Returns why a caller lacks one of the permissions on a namespace, or null. */

@@ -43,7 +43,7 @@ import org.jspecify.annotations.Nullable;
  *       PlainRule plain sequence}. Once the rule is frozen, the result of the check is cached.
  *   <li>Access is checked by the same {@link Admission} as over HTTP: issuing requires {@link
  *       Permission#ISSUE}, reading a key {@link Permission#READ}, creating one {@link
- *       Permission#CREATE}, and raising one {@link Permission#MANAGE}.
+ *       Permission#CREATE}, and raising or reviving one {@link Permission#MANAGE}.
  * </ol>
  */
 final class Sequences {
@@ -399,23 +399,37 @@ final class Sequences {
         client,
         key,
         TO_ISSUE,
-        stored ->
-            switch (prepare(client, stored)) {
-              case Result.Failure<CounterStatus>(Problem problem) -> Result.failure(problem);
-              case Result.Success<CounterStatus>(CounterStatus counter) -> {
-                Problem unfit = PlainRule.unfit(counter);
-                if (unfit == null && counter.frozen()) {
-                  homes.cache(client.context().caller(), key, stored.name());
-                }
-                yield unfit == null ? issue.apply(stored.name()) : Result.failure(unfit);
-              }
-            },
+        stored -> issueStored(client, key, stored, issue),
         (vacant, confirmed) ->
             switch (createNew(client, vacant, SequenceRule.DEFAULT.start())) {
               case Result.Success<CounterStatus> _ -> issue.apply(vacant.name());
               case Result.Failure<CounterStatus>(Problem problem) ->
                   unlessOvertaken(problem, confirmed);
             });
+  }
+
+  /** Returns null if the namespace turns out not to be the key's. */
+  private @Nullable Result<IssuedIds> issueStored(
+      Client client,
+      RedisKey key,
+      RedisKey stored,
+      Function<NamespaceName, Result<IssuedIds>> issue) {
+    Result<CounterStatus> prepared = prepare(client, stored);
+    if (prepared instanceof Result.Failure<CounterStatus>(Problem problem)) {
+      return Result.failure(problem);
+    }
+    if (!homes.isHome(client, key, stored.name())) {
+      return null;
+    }
+    CounterStatus counter = prepared.orThrow();
+    Problem unfit = PlainRule.unfit(counter);
+    if (unfit != null) {
+      return Result.failure(unfit);
+    }
+    if (counter.frozen()) {
+      homes.cache(client.context().caller(), key, stored.name());
+    }
+    return issue.apply(stored.name());
   }
 
   /** Reads the namespace, and revives it if it is deleted. */

@@ -161,6 +161,21 @@ final class AccessTest extends SharedServer {
             "*"),
         412,
         "precondition_failed");
+    server.node.delete("chat.1");
+    assertProblem(send("PUT", path, "app", counter), 403, "not_allowed");
+  }
+
+  @Test
+  void aSpellingNeedsPermissionOnItsFoldedName() throws Exception {
+    server.node.keys.create("app", TenantId.DEFAULT, grants(Role.COUNTER, "chat.*"));
+    server.node.keys.create("admin", TenantId.DEFAULT, grants(Role.ADMIN, "chat.*"));
+    String counter = "{\"kind\":\"sequence\",\"mode\":\"monotonic\"}";
+
+    for (String key : List.of("app", "admin")) {
+      String path = "/v1/namespaces/chat." + key + "?spelling=";
+      assertProblem(send("PUT", path + "Other", key, counter), 403, "not_allowed");
+      assertEquals(201, send("PUT", path + "Chat:" + key, key, counter).status());
+    }
   }
 
   @Test

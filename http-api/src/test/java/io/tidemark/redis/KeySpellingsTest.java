@@ -12,14 +12,18 @@ import io.tidemark.core.namespace.KeySpelling;
 import io.tidemark.core.value.FeatureLevel;
 import io.tidemark.core.value.TenantId;
 import io.tidemark.http.ObservedNode;
+import io.tidemark.http.api.namespace.CounterHome;
 import io.tidemark.node.InMemoryNode;
 import io.tidemark.node.config.MasterKeyConfig;
 import io.tidemark.node.service.request.RequestContext;
+import io.tidemark.node.service.request.Result;
+import java.lang.reflect.Proxy;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
@@ -64,12 +68,39 @@ final class KeySpellingsTest {
   }
 
   @Test
-  void aNamespaceFromHttpServesEverySpellingThatHadNoneBefore() {
+  void aNamespaceFromHttpServesEverySpellingWithoutItsOwn() {
     node.put(hashed("A:B"), PlainRule.startingAt(100));
     node.put("a.b", PlainRule.startingAt(1));
     redis.expect("INCR a:b => :1\nINCR A:b => :2\nINCR A:B => :100");
-    node.put(hashed("A:b"), PlainRule.startingAt(1));
-    redis.expect("GET A:b => '2'");
+  }
+
+  @Test
+  void spellingsThatAreRecreatedInNameOrderStaySeparate() {
+    node.put("a.b", PlainRule.startingAt(21));
+    node.put(hashed("a:B"), PlainRule.startingAt(501));
+    redis.expect("INCR a:B => :501\nINCR a:b => :21");
+    node.delete(hashed("a:B"));
+    redis.expect("INCR a:B => :502\nINCR a:b => :22");
+  }
+
+  @Test
+  void aProvisionalHomeIsGivenUpIfAnotherSpellingTookIt() {
+    redis.expect("INCR a:b => :1\nINCR a:b => :2");
+    // The first lookup gets the response from before the upgrade, when the name was free.
+    AtomicBoolean upgraded = new AtomicBoolean();
+    Counters real = new MemberCounters(node);
+    Counters late =
+        (Counters)
+            Proxy.newProxyInstance(
+                Counters.class.getClassLoader(),
+                new Class<?>[] {Counters.class},
+                (_, method, arguments) ->
+                    method.getName().equals("home") && !upgraded.getAndSet(true)
+                        ? Result.of(new CounterHome("a.b", false))
+                        : method.invoke(real, arguments));
+    try (TestConnection other = new TestConnection(node, () -> 0, late)) {
+      other.expect("INCR a:B => :1\nINCR a:B => :2\nINCR a:b => :3");
+    }
   }
 
   @Test

@@ -418,6 +418,24 @@ final class RedisKeyCommandsTest {
   }
 
   @Test
+  void theRoleCounterRevivesNoKey() {
+    node.keys.create("app", TenantId.DEFAULT, new Grants(List.of(new Grant(Role.COUNTER))));
+    node.keys.create("admin", TenantId.DEFAULT, new Grants(List.of(new Grant(Role.ADMIN))));
+    redis.expect("AUTH app => +OK\nSET k 20 => +OK\nSET K 30 => +OK\nINCR K => :31");
+    node.delete("k");
+
+    redis.expect(
+        """
+        INCR k => -NOPERM .*reviving the deleted namespace k .*
+        SET k 5 => -NOPERM .*
+        SETNX k 5 => -NOPERM .*
+        SETNX k 50 => -NOPERM .*
+        AUTH admin => +OK
+        INCR k => :21
+        """);
+  }
+
+  @Test
   void aReaderMayReadTheTimeToLiveButNotSetIt() {
     node.put("n", PlainRule.startingAt(1));
     node.keys.create("reader", TenantId.DEFAULT, new Grants(List.of(new Grant(Role.READER))));

@@ -38,6 +38,10 @@ final class TestConnection implements AutoCloseable {
 
   /** Creates a connection whose event loop measures large increments with this clock. */
   TestConnection(ObservedNode node, Ticker ticker) {
+    this(node, ticker, new MemberCounters(node));
+  }
+
+  TestConnection(ObservedNode node, Ticker ticker, Counters counters) {
     load = new LoadControl(NodeLimits.DEFAULT, ticker);
     waiting = new WaitingRequests(load, 8 + 2 * Turns.ON_CPU, 0, 0);
     CommandLog journal = new CommandLog(new SimpleMeterRegistry(), System::nanoTime, () -> 1);
@@ -47,7 +51,7 @@ final class TestConnection implements AutoCloseable {
             new ConnectionHandler(
                 new Session(
                     node.admission(),
-                    new MemberCounters(node),
+                    counters,
                     new RequestIds(RandomGenerator.of("L64X128MixRandom")).series(),
                     InetAddress.getLoopbackAddress(),
                     1),

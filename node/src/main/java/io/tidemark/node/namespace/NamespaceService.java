@@ -128,6 +128,13 @@ public final class NamespaceService {
           if (unmet != null) {
             throw ProblemException.of(unmet);
           }
+          // A tombstone counts as absent, but its seed and rule aren't a mere creator's to replace.
+          if (stored != null && !context.caller().may(Permission.MANAGE, name)) {
+            throw ProblemException.refused(
+                Problem.Code.NOT_ALLOWED,
+                "%s namespace %s needs the permission manage, which the role admin has"
+                    .formatted(stored.deleted() ? "reviving the deleted" : "changing", name));
+          }
           MergedRule merged = MergedRule.of(stored, zoned, options.omitted());
           var command =
               new NamespaceCommand.PutNamespace(
@@ -142,8 +149,8 @@ public final class NamespaceService {
   }
 
   /**
-   * Finds the namespace of a Redis key. Only {@link KeySpelling.Stored} is final. Below the level
-   * of spellings, every key counts as stored under its folded name.
+   * Finds the namespace of a Redis key. Below the level of spellings, every key counts as stored
+   * under its folded name, so {@link KeySpelling.Stored} holds only once that namespace exists.
    *
    * @param spelling null for a key that has no other spellings, because its name has a hash
    */

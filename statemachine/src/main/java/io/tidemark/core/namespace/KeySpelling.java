@@ -16,7 +16,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <ol>
  *   <li>The first spelling gets the folded name, and every other one its own name with a hash.
- *   <li>A namespace that was created without a spelling serves all of them.
+ *   <li>The name with the hash wins whenever it exists, whichever was created first.
+ *   <li>A namespace that was created without a spelling serves all the other spellings.
  *   <li>Once a spelling has a namespace it keeps it, even deleted. Another would start again at 1.
  * </ol>
  */
@@ -36,7 +37,7 @@ public record KeySpelling(String text) {
   /** Where a key's counter is. */
   public sealed interface Home {}
 
-  /** The key has this namespace for good. It may be deleted. */
+  /** The key has this namespace. It may be deleted. */
   public record Stored(NamespaceName name) implements Home {}
 
   /** The key has no namespace yet, and would get this one. */
@@ -78,16 +79,16 @@ public record KeySpelling(String text) {
     NamespaceName folded = folded();
     NamespaceName hashed =
         text.length() > STEM_LENGTH_MAX ? null : hashedName(folded.value(), text);
-    NamespaceRecord first = find(view, tenant, folded);
     NamespaceRecord own = hashed == null ? null : find(view, tenant, hashed);
-    if (first != null && isServedBy(first) && (own == null || first.number() < own.number())) {
-      return new Stored(folded);
-    }
     if (own != null) {
       return new Stored(own.name());
     }
+    NamespaceRecord first = find(view, tenant, folded);
     if (first == null) {
       return new Vacant(folded);
+    }
+    if (isServedBy(first)) {
+      return new Stored(folded);
     }
     String conflict =
         "key %s is a second spelling of %s".formatted(text, first.pastUse().spelling());

@@ -23,6 +23,7 @@ import io.swagger.v3.oas.annotations.responses.ApiResponse;
 import io.swagger.v3.oas.annotations.tags.Tag;
 import io.tidemark.access.Grants;
 import io.tidemark.access.Permission;
+import io.tidemark.core.namespace.KeySpelling;
 import io.tidemark.core.namespace.Precondition;
 import io.tidemark.core.value.NamespaceName;
 import io.tidemark.http.annotation.Cost;
@@ -176,6 +177,10 @@ final class NamespacesResource {
       @QueryValue @Nullable String spelling,
       @Body byte[] body) {
     NamespaceName namespace = Requests.namespace(name);
+    if (spelling != null && KeySpelling.isValid(spelling)) {
+      // The response tells whether the folded name exists, and how it is spelled.
+      services.require(exchange, Permission.CREATE, new KeySpelling(spelling).folded());
+    }
     JsonFields fields = Requests.fields(body);
     var options =
         new NamespaceService.Options(

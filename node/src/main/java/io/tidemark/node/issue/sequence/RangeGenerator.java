@@ -146,7 +146,7 @@ public final class RangeGenerator implements IdGenerator {
 
   @Override
   public boolean isIdle() {
-    return remaining() == 0;
+    return remaining() == 0 && !replenishment.isInFlight();
   }
 
   @Override

@@ -87,6 +87,7 @@ final class RangeGeneratorTest {
     await().until(() -> node.log.held() == 1);
     assertNull(generator.tryIssue(1));
     assertEquals(0, generator.remaining());
+    assertFalse(generator.isIdle(), "evicting it would lose the reservation");
     assertFalse(waiting.isDone());
 
     node.log.release(0);
