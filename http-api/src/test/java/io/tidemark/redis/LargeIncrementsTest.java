@@ -31,7 +31,7 @@ final class LargeIncrementsTest {
           """
           INCRBY a 200 => .*reached
           INCRBY a 200 => %s
-          PING => +PONG
+          SELECT 0 => +OK
           """
               .formatted(second));
     }

@@ -18,6 +18,7 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -86,7 +87,7 @@ final class LineForecast {
                 .forEach(line -> found.add(Outlook.of(line, now)));
           }
         });
-    return found;
+    return List.copyOf(found);
   }
 
   private List<Line> openLines(
@@ -102,7 +103,7 @@ final class LineForecast {
     lines.add(line(namespace, rule, series, key, stored, span));
     otherOpenPeriods(namespace, rule, calendar, key)
         .forEach((other, line) -> lines.add(line(namespace, rule, series, other, line, span)));
-    return lines;
+    return List.copyOf(lines);
   }
 
   /** Returns the lines that {@code late} keeps open, and those that {@code early} has opened. */
@@ -126,7 +127,7 @@ final class LineForecast {
               }
               return true;
             });
-    return open;
+    return Collections.unmodifiableMap(open);
   }
 
   /**

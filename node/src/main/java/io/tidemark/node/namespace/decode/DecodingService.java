@@ -29,7 +29,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -399,9 +398,9 @@ public final class DecodingService {
       DecodedId.SnowflakeId id,
       @Nullable NamespaceRecord namespace) {
     List<NamespaceRecord> namespaces =
-        Stream.ofNullable(namespace)
-            .filter(each -> each.rule().form() instanceof Form.LaidOut)
-            .toList();
+        namespace != null && namespace.rule().form() instanceof Form.LaidOut
+            ? List.of(namespace)
+            : List.of();
     return new SnowflakeDecoding(provenance.view()).reading(kind, id, namespaces);
   }
 }
