@@ -63,7 +63,7 @@ test('changes that need a key in every mode ask for one instead of failing', asy
   await button(page, 'Sign in to change keys').click();
   await signIn(page, (await newKey('admin')).secret);
   await button(page, 'New key').click();
-  await expect(field(dialog(page), 'Role').getByRole('option')).toHaveCount(4);
+  await expect(field(dialog(page), 'Role').getByRole('option')).toHaveCount(5);
   await answer(page, 'Create key', { Description: unique('app') });
   await expect(dialog(page)).toContainText('Copy the key now');
   await expect(link(page, 'Tenants')).toHaveCount(0);
