@@ -124,7 +124,7 @@ final class Ledger {
         for (int i = 0; i < envelopes.size(); i++) {
           checkReply(envelopes.get(i), replies.get(i), after);
         }
-        times.checkJump(commands.entry(), after);
+        times.checkJump(commands.entry(), replies, after);
         if (replies.stream().anyMatch(reply -> reply.outcome() instanceof AccessOutcome)) {
           access.checkRows(after);
         }

@@ -80,7 +80,8 @@ class SimulationTest {
   /**
    * Regression seeds. They cover releases and extensions that arrived after a later claim, raises
    * that were mistaken for a retry of another node's raise, a line whose first range made the state
-   * nearly full, and an import that took a lost mark for a line that had not begun.
+   * nearly full, an import that took a lost mark for a line that had not begun, and an entry in
+   * which time took two steps.
    */
   @ParameterizedTest
   @ValueSource(
@@ -93,6 +94,7 @@ class SimulationTest {
         37_113_722_711_116L,
         37_113_722_712_041L,
         51_964_672_344_278L,
+        181_612_236_301_456L,
         197_336_029_561_879L
       })
   void regressionSeedsBreakNoInvariant(long seed) {

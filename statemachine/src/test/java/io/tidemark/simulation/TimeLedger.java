@@ -19,6 +19,7 @@ import io.tidemark.core.window.WindowOwner;
 import io.tidemark.core.window.WorkerKey;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.Set;
@@ -109,26 +110,40 @@ final class TimeLedger {
     }
   }
 
-  /** Checks that an entry has not let replicated time follow a jump of the clocks. */
-  void checkJump(Entry entry, View after) {
-    for (Envelope envelope : entry.envelopes()) {
+  /**
+   * Checks that an entry has not let replicated time follow a jump of the clocks. Each of its
+   * commands has its own clock reading, and so takes its own step.
+   */
+  void checkJump(Entry entry, List<Reply> replies, View after) {
+    for (int i = 0; i < replies.size(); i++) {
+      Envelope envelope = entry.envelopes().get(i);
       elapsedTo.merge(envelope.proposer(), envelope.clockMillis() - entry.leadMillis(), Math::max);
+      checkStep(replies.get(i).replicatedTimeMillis());
     }
     ClusterRecord cluster = after.cluster();
     long now = cluster.replicatedTimeMillis();
-    long earliest = now - ClockLeadRecord.JUMP_MILLIS_MAX;
-    long agreeing =
-        voters.stream().filter(node -> elapsedTo.getOrDefault(node, 0L) >= earliest).count();
-    if (jumpStartMillis.orElse(now) < earliest && agreeing <= voters.size() / 2) {
-      throw new InvariantViolation(
-          Invariant.CLOCK_JUMP_HELD,
-          "jumped to %d, but time has elapsed only to %s".formatted(now, elapsedTo));
-    }
+    checkStep(now);
     TimeStepRecord step = TimeStepRecord.of(after);
     jumpStartMillis =
         now > 0 && !step.restored() && step.limitsJumps(cluster.featureLevel())
             ? OptionalLong.of(Math.max(now, cluster.floor().timeMillis()))
             : OptionalLong.empty();
+  }
+
+  private void checkStep(long now) {
+    if (jumpStartMillis.isEmpty()) {
+      return;
+    }
+    long start = jumpStartMillis.getAsLong();
+    long earliest = now - ClockLeadRecord.JUMP_MILLIS_MAX;
+    long agreeing =
+        voters.stream().filter(node -> elapsedTo.getOrDefault(node, 0L) >= earliest).count();
+    if (start < earliest && agreeing <= voters.size() / 2) {
+      throw new InvariantViolation(
+          Invariant.CLOCK_JUMP_HELD,
+          "jumped to %d, but time has elapsed only to %s".formatted(now, elapsedTo));
+    }
+    jumpStartMillis = OptionalLong.of(Math.max(start, now));
   }
 
   /** Whether the clock of a refused command counts. */
