@@ -29,7 +29,8 @@ import org.slf4j.LoggerFactory;
  *   <li>Commands run one at a time, as in Redis. Consecutive {@code INCR} commands for the same key
  *       are batched into one request, and consecutive {@code SET} commands for different keys run
  *       together.
- *   <li>Nothing blocks. Reading pauses while a command is waiting or the client is not reading.
+ *   <li>Nothing blocks. Reading pauses while input queues behind a waiting command, or the client
+ *       is not reading.
  *   <li>A large {@code INCRBY} may have to wait for its {@linkplain BatchTurns turn}.
  *   <li>The responses to one read are sent with one flush.
  * </ol>
@@ -183,10 +184,12 @@ final class ConnectionHandler extends ChannelInboundHandlerAdapter {
       unread.discardSomeReadBytes(); // Otherwise it grows while reads end mid-command.
     }
     charge();
+    // Pausing costs two system calls, so a client that awaits each response is never paused.
+    boolean backlog = waiting && received != null;
     context
         .channel()
         .config()
-        .setAutoRead(!waiting && !session.isClosing() && context.channel().isWritable());
+        .setAutoRead(!backlog && !session.isClosing() && context.channel().isWritable());
   }
 
   /** Tells the port's limits whose connection this is, and what it holds. */

@@ -422,6 +422,20 @@ final class ConnectionHandlerTest {
   }
 
   @Test
+  void pausesReadingOnlyOnceInputQueuesBehindAWaitingCommand() {
+    // The first command for a key waits for a thread, and resumes with the channel's tasks.
+    ChannelHandlerContext context = channel.pipeline().context(flushes);
+    context.fireChannelRead(Unpooled.copiedBuffer("INCR a\r\n", StandardCharsets.US_ASCII));
+    assertTrue(channel.config().isAutoRead());
+
+    context.fireChannelRead(Unpooled.copiedBuffer("PING\r\n", StandardCharsets.US_ASCII));
+    assertFalse(channel.config().isAutoRead());
+
+    assertComes(":1\r\n+PONG\r\n");
+    assertTrue(channel.config().isAutoRead());
+  }
+
+  @Test
   void pausesReadingWhileTheClientDoesNotReadResponses() {
     node.put("n", FROM_MEMORY);
     assertResponses(":1\r\n", "INCR n");
