@@ -4,6 +4,7 @@ import io.tidemark.clock.Ticker;
 import io.tidemark.core.value.NodeName;
 import io.tidemark.node.cluster.counter.CounterRounds;
 import io.tidemark.node.cluster.counter.CounterRoute;
+import io.tidemark.node.cluster.counter.TermInquiries;
 import io.tidemark.node.cluster.exchange.CounterExchange;
 import io.tidemark.node.cluster.exchange.CounterFrames;
 import io.tidemark.node.cluster.exchange.CounterStreams;
@@ -17,8 +18,11 @@ import io.tidemark.node.log.counter.LeaderCounters;
 import io.tidemark.node.log.counter.OrderedCounters;
 import io.tidemark.node.support.schedule.Recurring;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ScheduledExecutorService;
 import org.jspecify.annotations.Nullable;
@@ -32,6 +36,7 @@ final class RaftCounters implements CounterRoute.Member, CounterExchange {
   private final Division division;
   private final CatchUp catchUp;
   private final CounterStreams streams;
+  private final TermInquiries inquiries = new TermInquiries(this::isMajorityWithSelf);
   private final LeaderCounters held;
   private final CounterRoute route;
   private final CounterRounds rounds;
@@ -49,6 +54,7 @@ final class RaftCounters implements CounterRoute.Member, CounterExchange {
 
   void watch(ScheduledExecutorService timer) {
     Recurring.run(timer, "time out counter requests", POLL_MILLIS, () -> streams.poll(leader()));
+    Recurring.run(timer, "ask all voters again", POLL_MILLIS, inquiries::poll);
     Recurring.run(timer, "forget idle counters", SWEEP_MILLIS, () -> held.sweep(term()));
   }
 
@@ -61,16 +67,22 @@ final class RaftCounters implements CounterRoute.Member, CounterExchange {
   }
 
   private Map<NodeName, CompletableFuture<Long>> askForTerms() {
-    Map<NodeName, CompletableFuture<Long>> terms = new HashMap<>();
-    NodeName self = self();
-    division
-        .voters()
-        .forEach((voter, address) -> {
-          if (!voter.equals(self)) {
-            terms.put(voter, streams.send(voter, address, CounterFrames.NO_TERM, List.of()));
-          }
-        });
-    return terms;
+    Map<NodeName, HostPort> others = new HashMap<>(division.voters());
+    others.remove(self());
+    return inquiries.ask(
+        others.keySet(),
+        voter ->
+            streams.send(
+                voter,
+                Objects.requireNonNull(others.get(voter)),
+                CounterFrames.NO_TERM,
+                List.of()));
+  }
+
+  private boolean isMajorityWithSelf(Set<NodeName> others) {
+    Set<NodeName> all = new HashSet<>(others);
+    all.add(self());
+    return division.isMajority(all);
   }
 
   @Override
