@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * Clients that repeat a request as {@code docs/reference/errors.md} allows: after 503 or a lost
  * connection, the next node is asked at once, and each node once. A request has failed if none
  * served it, or if one answered anything else, such as that a key is wrong. Every ID must be new,
- * and larger than the client's last one if its kind promises that over all nodes.
+ * and a {@code monotonic} one larger than all that any client had received before requesting it.
  */
 final class BalancedLoad implements AutoCloseable {
 
@@ -31,6 +31,7 @@ final class BalancedLoad implements AutoCloseable {
   private final List<String> failures = new CopyOnWriteArrayList<>();
   private final List<String> wrong = new CopyOnWriteArrayList<>();
   private final AtomicLong served = new AtomicLong();
+  private final AtomicLong largestMonotonic = new AtomicLong(-1);
   private volatile Map<String, String> headers = Map.of();
   private volatile boolean stopping;
 
@@ -64,11 +65,11 @@ final class BalancedLoad implements AutoCloseable {
   }
 
   private void run(IdKind kind, IdSet seen, int from) {
-    IdKind.Bits last = new IdKind.Bits(0, 0);
     while (!stopping) {
+      long largestBefore = largestMonotonic.get();
       String id = request(kind, from);
       if (id != null) {
-        last = take(kind, seen, id, last);
+        take(kind, seen, id, largestBefore);
       }
       LockSupport.parkNanos(pauseNanos);
     }
@@ -95,16 +96,18 @@ final class BalancedLoad implements AutoCloseable {
     return null;
   }
 
-  private IdKind.Bits take(IdKind kind, IdSet seen, String id, IdKind.Bits last) {
+  private void take(IdKind kind, IdSet seen, String id, long largestBefore) {
     served.incrementAndGet();
     IdKind.Bits bits = kind.bits(id);
     if (!seen.add(bits.high(), bits.low())) {
       keep(wrong, "%s %s came twice".formatted(kind, id));
     }
-    if (kind == IdKind.MONOTONIC && bits.compareTo(last) <= 0) {
-      keep(wrong, "%s %s came after %s".formatted(kind, id, last));
+    if (kind == IdKind.MONOTONIC) {
+      if (bits.low() <= largestBefore) {
+        keep(wrong, "%s %s came after %d".formatted(kind, id, largestBefore));
+      }
+      largestMonotonic.accumulateAndGet(bits.low(), Math::max);
     }
-    return bits;
   }
 
   private static void keep(List<String> list, String line) {

@@ -27,8 +27,9 @@ import tools.jackson.databind.JsonNode;
 
 /**
  * Upgrades a cluster with documents under load with {@code upgrade: manual}, rolls it back,
- * upgrades it again and finishes. {@code -Dtidemark.it.previous=DIR} names the distribution that it
- * begins with; {@code packaging/check-upgrade} sets that.
+ * upgrades it again and finishes. A busy {@code monotonic} counter must stay in order throughout.
+ * {@code -Dtidemark.it.previous=DIR} names the distribution that it begins with; {@code
+ * packaging/check-upgrade} sets that.
  */
 @ExtendWith(ClusterLogs.class)
 @Tag("release")
@@ -37,6 +38,9 @@ final class UpgradeIT {
 
   private static final String UPGRADE = "/v1/cluster/upgrade";
   private static final long LOAD_PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(400);
+
+  /** Far above the rate at which the leader reserves ahead. */
+  private static final long BUSY_PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(40);
 
   private final Path previous =
       Path.of(System.getProperty("tidemark.it.previous"), "tidemark").toAbsolutePath();
@@ -71,12 +75,9 @@ final class UpgradeIT {
     ScheduledExecutorService documents = startDocumentLoad();
     try (documents;
         BalancedLoad load =
-            new BalancedLoad(
-                cluster.nodes(),
-                LOAD_PAUSE_NANOS,
-                IdKind.SEQUENCE,
-                IdKind.MONOTONIC,
-                IdKind.SNOWFLAKE)) {
+            new BalancedLoad(cluster.nodes(), LOAD_PAUSE_NANOS, IdKind.SEQUENCE, IdKind.SNOWFLAKE);
+        BalancedLoad counter =
+            new BalancedLoad(cluster.nodes(), BUSY_PAUSE_NANOS, IdKind.MONOTONIC)) {
       if (level < FeatureLevel.LATEST) {
         upgradeAndHold();
         rollBackAndUpgradeAgain();
@@ -84,10 +85,15 @@ final class UpgradeIT {
       } else {
         upgradeAndRollBackAtTheSameLevel();
       }
+      awaitCounterInTheLeadersMemory();
       load.stop();
+      counter.stop();
       Measured.print("upgrade_requests", (double) load.served());
-      assertEquals(List.of(), load.wrong());
-      assertEquals(List.of(), load.failures());
+      Measured.print("upgrade_counter_requests", (double) counter.served());
+      for (BalancedLoad each : List.of(counter, load)) {
+        assertEquals(List.of(), each.wrong());
+        assertEquals(List.of(), each.failures());
+      }
     }
     history.write(n3, "finished");
     history.verify(n3);
@@ -210,6 +216,22 @@ final class UpgradeIT {
     assertEquals(FeatureLevel.LATEST, ok(finish(n3)).path("previous_level").asInt());
     String events = n1.get("/v1/events?limit=1000").body();
     assertEquals(1, events.split("\"cluster.upgraded\"", -1).length - 1, events);
+  }
+
+  /**
+   * Shows that the counter is busy enough to leave the log. That can take a new term, because
+   * requests through the log during the change of level keep a leader from reserving ahead.
+   */
+  private void awaitCounterInTheLeadersMemory() {
+    RealNode next = cluster.others(cluster.awaitLeader()).getFirst();
+    cluster.transferLeadership(next);
+    next.await(
+        RealCluster.PATIENCE,
+        "reserving ahead for the counter",
+        () -> {
+          JsonNode status = next.get("/v1/namespaces/it-monotonic/counter").json();
+          return status.path("high_water_mark").asLong(0) > status.path("next").asLong(0);
+        });
   }
 
   /** The restore raises the level of the backup, to record its holds. */
