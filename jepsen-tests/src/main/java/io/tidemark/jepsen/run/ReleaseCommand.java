@@ -53,7 +53,9 @@ public final class ReleaseCommand implements Callable<Integer> {
 
   @Option(
       names = "--minimum",
-      description = "Choose the parts that every release must pass. Implies --repeat-older.")
+      description =
+          "Choose the parts that every release must pass. Implies --repeat-older. Also reports"
+              + " whether this machine is fit to build one, which doesn't change the exit code.")
   private boolean minimum;
 
   @Option(names = "--repeat-older", description = "Also run parts that passed at another commit.")
@@ -122,6 +124,9 @@ public final class ReleaseCommand implements Callable<Integer> {
     try {
       boolean passed = list || runDue(suite, parts);
       suite.list(parts);
+      if (minimum) {
+        System.out.printf("%n%s%n", suite.machineReport());
+      }
       return passed ? 0 : 1;
     } catch (InterruptedException e) {
       System.err.println("interrupted; the current part is not recorded");

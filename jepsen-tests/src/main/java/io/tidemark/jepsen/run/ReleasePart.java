@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
 record ReleasePart(String name, String script) {
   private static final String MAVEN = "mvn -B -ntp ";
   private static final String BUILD = "./tidemark version; ";
+  private static final String KUBERNETES = BUILD + "apt-get update -q; deploy/test-kubernetes";
 
   /** Packaging refuses a checkout with changes, and new results are changes. */
   private static final String IN_CLONE =
@@ -33,20 +34,36 @@ record ReleasePart(String name, String script) {
       done
       """;
 
-  /** What every release must pass. The last has the newest faults. */
+  /** Every tier of Maven's tests. Four parts share them, so that none takes too long to repeat. */
+  private static final String FULL = MAVEN + "-Pfull ";
+
+  private static final String ONLY_INTEGRATION_TESTS =
+      "-pl integration-tests -am verify -Dtest=none -Dsurefire.failIfNoSpecifiedTests=false ";
+
+  /**
+   * What every release must pass. On two cores, it should take at most three hours, and no part
+   * over 45 minutes. The page on releasing has the budget.
+   */
   static final List<String> MINIMUM =
       List.of(
-          "full",
-          "upgrade-releases",
+          "unit-tests",
+          "integration-tests",
+          "integration-scenarios",
+          "member-changes",
+          "upgrade-previous",
           "check-release",
           "docker",
           "docker-sources",
-          "kubernetes",
-          "power-cut",
-          "corruption",
-          "mix-encrypted",
-          "sick-*",
-          "exhaustion");
+          "kubernetes-short",
+          "sick-leader-*",
+          "sick-zone",
+          "sick-late-voter",
+          "sick-sole-writer",
+          "sick-steady-load",
+          "monotonic",
+          "crashes",
+          "exhaustion",
+          "mix-short");
 
   private static final int FORMATIONS = 300;
   private static final int FORMATIONS_PER_PART = 50;
@@ -78,9 +95,16 @@ record ReleasePart(String name, String script) {
 
   private static List<ReleasePart> scripts() {
     return List.of(
-        new ReleasePart("full", MAVEN + "verify -Pfull"),
+        new ReleasePart(
+            "unit-tests", FULL + "verify -DskipITs -Daot.skip -DexcludedGroups=member-changes"),
+        new ReleasePart("member-changes", FULL + "test -Dgroups=member-changes"),
+        new ReleasePart(
+            "integration-tests", FULL + ONLY_INTEGRATION_TESTS + "-DexcludedGroups=release"),
+        new ReleasePart(
+            "integration-scenarios", FULL + ONLY_INTEGRATION_TESTS + "-Dgroups=release"),
         test("simulation-mutants", "statemachine", "MutantTest"),
-        new ReleasePart("upgrade-releases", "packaging/check-upgrade"),
+        new ReleasePart("upgrade-previous", "packaging/check-upgrade"),
+        new ReleasePart("upgrade-older", "packaging/check-upgrade older"),
         new ReleasePart("packages", IN_CLONE + "packaging/test-packages"),
         new ReleasePart("check-release", IN_CLONE + "packaging/check-release"),
         new ReleasePart("shipping", "packaging/check-shipping"),
@@ -93,10 +117,11 @@ record ReleasePart(String name, String script) {
         new ReleasePart("boot-4", MAVEN + "-P boot-4 -pl clients/spring-boot-starter -am test"),
         new ReleasePart("docker", BUILD + "docker/test"),
         new ReleasePart("docker-sources", BUILD + "docker/test sources"),
-        new ReleasePart("kubernetes", BUILD + "apt-get update -q; deploy/test-kubernetes"));
+        new ReleasePart("kubernetes-short", KUBERNETES + " short"),
+        new ReleasePart("kubernetes", KUBERNETES));
   }
 
-  /** Longer forms of tests that {@code full} has too. */
+  /** Longer forms of tests that Maven runs too. */
   private static List<ReleasePart> soaks() {
     return List.of(
         new ReleasePart("large-models", LARGE_MODELS),
@@ -104,8 +129,8 @@ record ReleasePart(String name, String script) {
         new ReleasePart(
             "large-purge",
             MAVEN
-                + "-pl integration-tests -am verify -Dit.test=TenantPurgeIT -Dtest=none"
-                + " -Dsurefire.failIfNoSpecifiedTests=false -Dtidemark.it.full=true"
+                + ONLY_INTEGRATION_TESTS
+                + "-Dit.test=TenantPurgeIT -Dtidemark.it.full=true"
                 + " -Dtidemark.test.documents=1000000"),
         test("simulation", "statemachine", "SimulationTest -Dsimulation.seeds=20000"),
         test(

@@ -144,6 +144,8 @@ record ReleaseRun(
             List.of("clock-ahead", "clock-behind", "clock-strobe", "clock-drift"),
             reported("stamps", "compared"),
             reported("stamps", "furthest_ahead_ms")),
+        monotonic(),
+        crashes(),
         corruption(),
         usual(
             "disk-full",
@@ -204,7 +206,8 @@ record ReleaseRun(
             .encrypted("encrypted-restores", Encryption.FOUNDED, 2),
         mix(),
         mix().withoutTls(),
-        mix().encrypted("mix-encrypted", Encryption.FOUNDED, 20));
+        mix().encrypted("mix-encrypted", Encryption.FOUNDED, 20),
+        mix(15, 12, 20, 1_000_000).encrypted("mix-short", Encryption.FOUNDED, 4));
   }
 
   /** Returns the required total of faults, or 0. A slow machine needs longer to inject them. */
@@ -219,10 +222,12 @@ record ReleaseRun(
   static ReleaseRun usual(
       String name, int count, List<String> faults, ReleaseRequirement... demands) {
     List<ReleaseRequirement> all = new ArrayList<>();
-    int each = count / faults.size();
+    int rounds = count / faults.size();
     faults.stream()
         .distinct()
-        .forEach(fault -> all.add(atLeast("recovery", "faults." + fault, each)));
+        .map(fault ->
+            atLeast("recovery", "faults." + fault, rounds * Collections.frequency(faults, fault)))
+        .forEach(all::add);
     Collections.addAll(all, demands);
     return new ReleaseRun(
         name,
@@ -238,6 +243,23 @@ record ReleaseRun(
         CLIENTS,
         RATE,
         all);
+  }
+
+  private ReleaseRun withRate(double newRate) {
+    return new ReleaseRun(
+        name,
+        workload,
+        nodes,
+        issuers,
+        peerTls,
+        encryption,
+        faults,
+        faultsMax,
+        calm,
+        minutesMax,
+        clients,
+        newRate,
+        demands);
   }
 
   ReleaseRun withCalm(Duration longer) {
@@ -362,6 +384,38 @@ record ReleaseRun(
         atMost("recovery", "without_reservation.kill-leader", 0));
   }
 
+  /** A new leader reserves nothing ahead at first, so the quiet periods are long. */
+  private static ReleaseRun monotonic() {
+    List<String> faults =
+        List.of(
+            "kill-leader",
+            "pause-leader-2s",
+            "isolate-leader",
+            "clock-ahead",
+            "kill-follower",
+            "pause-leader-15s",
+            "isolate-leader-inbound",
+            "clock-behind",
+            "kill-all",
+            "clock-strobe",
+            "isolate-leader-outbound",
+            "clock-drift");
+    return usual("monotonic", 2 * faults.size(), faults, atLeast("monotonic", "compared", 10_000))
+        .of("monotonic", NODES)
+        .withCalm(DEMAND_KNOWN);
+  }
+
+  /** Power cuts, crashes during a change of members, and each corruption, on one cluster. */
+  private static ReleaseRun crashes() {
+    List<String> faults = new ArrayList<>();
+    for (int i = 0; i < 5; i++) {
+      Collections.addAll(faults, "power-cut", "power-cut-all");
+    }
+    Stream.concat(Stream.of("member-add-crash"), corruption().faults().stream().distinct())
+        .forEach(fault -> Collections.addAll(faults, fault, fault));
+    return usual("crashes", faults.size(), faults).withRate(3);
+  }
+
   private static ReleaseRun misrouted() {
     List<String> faults =
         List.of(
@@ -442,6 +496,10 @@ record ReleaseRun(
   }
 
   private static ReleaseRun mix() {
+    return mix(70, 18, 100, 50_000_000);
+  }
+
+  private static ReleaseRun mix(int minutes, double rate, int faultsMin, int idsMin) {
     return new ReleaseRun(
         "mix",
         Workloads.ALL,
@@ -452,12 +510,12 @@ record ReleaseRun(
         List.of("mix"),
         Integer.MAX_VALUE,
         TestPlan.USUAL_CALM,
-        70,
+        minutes,
         CLIENTS,
-        18,
+        rate,
         List.of(
-            atLeast("availability", "faults", 100),
-            atLeast("unique", "ids", 50_000_000),
+            atLeast("availability", "faults", faultsMin),
+            atLeast("unique", "ids", idsMin),
             reported("availability", "failed"),
             reported("availability", "failed_beyond_demand"),
             reported("availability", "unhurt_p99.9_ms")));

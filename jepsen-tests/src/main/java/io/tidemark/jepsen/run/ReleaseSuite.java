@@ -84,10 +84,12 @@ final class ReleaseSuite {
   void list(List<ReleasePart> parts) throws IOException {
     Map<String, Result> results = read();
     Map<String, Integer> counts = new TreeMap<>();
+    long seconds = 0;
     for (ReleasePart part : parts) {
       String state = state(part).word();
       counts.merge(state, 1, Integer::sum);
       Result result = results.get(part.name());
+      seconds += result == null ? 0 : result.seconds();
       String details =
           result == null ? "" : "%s %5d s".formatted(result.commit(), result.seconds());
       System.out.printf("%-8s%-20s%s%n", state, details, part.name());
@@ -96,6 +98,12 @@ final class ReleaseSuite {
         counts.entrySet().stream()
             .map(count -> count.getValue() + " " + count.getKey())
             .collect(Collectors.joining(", ")));
+    System.out.printf("The recorded runs took %d minutes.%n", Math.ceilDiv(seconds, 60));
+  }
+
+  /** Describes what depends on the machine. That is no part, because no commit can change it. */
+  String machineReport() {
+    return Shell.tryRun(List.of(root.resolve("packaging/check-machine").toString())).output();
   }
 
   /**

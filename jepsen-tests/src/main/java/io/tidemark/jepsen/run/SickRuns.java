@@ -33,6 +33,10 @@ final class SickRuns {
             "fsync", "log-fsync", "log-write", "snapshot-write", "history-write", "read", "disk")) {
       runs.add(of(target, "(hang|slow)-%s-(leader|follower|all)".formatted(target)));
     }
+    // These two repeat the leaders' faults on few clusters, for the minimum. The network's come
+    // last, because a node that gave way for its network is no successor for ten minutes.
+    runs.add(of("leader-log", "((hang|slow)-fsync|lose-large-packets|close-port)-leader"));
+    runs.add(of("leader-reads", "((hang|slow)-read|packet-loss)-leader"));
     runs.add(of("90s", ".*-(leader|follower)-90s"));
     runs.add(of("full-queue", ".*-full-queue"));
     runs.add(of("zone", ".*-preferred-90s"));

@@ -11,6 +11,8 @@ import io.tidemark.jepsen.run.ReleaseSuite.State;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
@@ -88,6 +90,30 @@ final class ReleaseSuiteTest {
   void aSkippedDockerTestFails() throws Exception {
     Path script = Path.of("../docker/test").toAbsolutePath();
     assertFalse(run(new ReleasePart("docker", "grep SKIPPED '%s' || true".formatted(script))));
+  }
+
+  @Test
+  void anOutdatedOrUnknownJavaIsBlamedOnTheMachine() throws IOException {
+    List<String> check = List.of("../packaging/check-machine", root.toString());
+    assertUnfit(Shell.tryRun(check), "has no JAVA_VERSION_DATE");
+
+    LocalDate today = LocalDate.now(ZoneOffset.UTC);
+    writeJavaDate(today.minusMonths(5));
+    assertUnfit(Shell.tryRun(check), "lacks security fixes");
+
+    writeJavaDate(today.minusMonths(3));
+    assertEquals(0, Shell.tryRun(check).exitCode());
+  }
+
+  private void writeJavaDate(LocalDate date) throws IOException {
+    Files.writeString(root.resolve("release"), "JAVA_VERSION_DATE=\"%s\"\n".formatted(date));
+  }
+
+  private static void assertUnfit(Shell.Result result, String reason) {
+    assertEquals(1, result.exitCode());
+    assertLinesMatch(
+        List.of("This machine .not a test of the code.: UNFIT .*%s.*".formatted(reason)),
+        result.output().lines().toList());
   }
 
   @Test

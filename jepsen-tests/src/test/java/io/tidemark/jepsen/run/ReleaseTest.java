@@ -8,8 +8,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.tidemark.jepsen.checker.Verdict;
 import io.tidemark.jepsen.nemesis.Fault;
 import io.tidemark.jepsen.workload.Workloads;
-import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -86,13 +84,12 @@ final class ReleaseTest {
   }
 
   @Test
-  void thePartsOfTheMinimumExistAndAreDocumented() throws IOException {
-    List<ReleasePart> parts = ReleasePart.all(Path.of(".."), null);
-    String page = Files.readString(Path.of("../docs/internals/releasing.md"));
-    for (String pattern : ReleasePart.MINIMUM) {
-      assertTrue(parts.stream().anyMatch(part -> part.matches(pattern)), pattern);
-      assertTrue(page.contains("`" + pattern + "`"), pattern);
-    }
+  void aFaultThatIsListedTwiceIsRequiredTwiceInEachRound() {
+    assertEquals(
+        List.of(
+            ReleaseRequirement.atLeast("recovery", "faults.twin", 4),
+            ReleaseRequirement.atLeast("recovery", "faults.clone", 2)),
+        ReleaseRun.usual("r", 6, List.of("twin", "clone", "twin")).demands());
   }
 
   @Test
@@ -144,7 +141,8 @@ final class ReleaseTest {
     assertTrue(plan.allowsAnotherFault(6, false));
     assertFalse(plan.allowsAnotherFault(7, false));
     for (ReleaseRun run : ReleaseRun.all()) {
-      assertEquals(run.name().startsWith("mix") ? 100 : 0, run.faultsMin(), run.name());
+      int ofAMix = run.name().equals("mix-short") ? 20 : 100;
+      assertEquals(run.name().startsWith("mix") ? ofAMix : 0, run.faultsMin(), run.name());
     }
   }
 

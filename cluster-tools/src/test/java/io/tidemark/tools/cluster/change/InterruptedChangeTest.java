@@ -55,7 +55,9 @@ final class InterruptedChangeTest {
     return tests;
   }
 
+  /** The second tag makes it a part of its own in the release suite. */
   @Tag("release")
+  @Tag("member-changes")
   @TestFactory
   List<DynamicTest> everySituationRecovers() {
     String names = System.getProperty("tidemark.test.situations");
