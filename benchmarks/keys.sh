@@ -28,6 +28,7 @@ many_keys() {
     fact keys "$many" "rows" "$(curl -sf "$(http_of "$leader")/metrics" | awk '$1 == "tidemark_state_rows" { printf "%d", $2 }')"
     fact keys "$many" "peak resident, leader, MiB" "$(peak_resident_mib "n$leader")"
     fact keys "$many" "peak resident, follower, MiB" "$(peak_resident_mib "n$follower")"
+    fact keys "$many" "private, leader, MiB" "$(private_mib "n$leader")"
     fact keys "$many" "peak resident, Redis, MiB" "$(peak_resident_mib redis)"
     begun=$(now_ms)
     fact keys "$many" "snapshot, KiB" "$(snapshot_kib $follower)"

@@ -406,6 +406,9 @@ final class ConnectionHandler extends ChannelInboundHandlerAdapter {
     if (ended) {
       return;
     }
+    if (connection != null) {
+      connection.commandFinished();
+    }
     boolean done = false;
     try {
       writing.accept(out(context));

@@ -110,6 +110,11 @@ public final class ClientConnection extends ChannelDuplexHandler {
     running.setRelease(running.getPlain() + requests);
   }
 
+  /** Records that a command has finished. Input that queues behind slow commands is no stall. */
+  public void commandFinished() {
+    stalledPolls.set(0);
+  }
+
   /** Changes the memory of requests that are incomplete, or queued behind others. */
   public void addReceived(long bytes) {
     decoding = true;

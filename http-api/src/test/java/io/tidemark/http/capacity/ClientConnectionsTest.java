@@ -120,6 +120,18 @@ final class ClientConnectionsTest {
   }
 
   @Test
+  void aLongPipelineKeepsItsConnectionWhileItsCommandsFinish() {
+    Client pipeline = connect("a");
+    pipeline.connection().addReceived(9 * MIB);
+    pipeline.channel().flush();
+    for (int i = 0; i < 4; i++) {
+      pipeline.connection().commandFinished();
+      assertTrue(pipeline.isOpenAfter(ClientConnection.STALLED_POLLS - 1));
+    }
+    assertFalse(pipeline.isOpenAfter(2));
+  }
+
+  @Test
   void atTheLimitTheLargestTenantLosesAConnectionAtOnce() {
     Client first = connect("loud").leavesUnread(6);
     Client second = connect("loud").leavesUnread(4);
