@@ -3,7 +3,7 @@ package io.tidemark.redis;
 import io.tidemark.access.Permission;
 import io.tidemark.core.value.NamespaceName;
 import io.tidemark.http.api.namespace.CounterStatus;
-import io.tidemark.node.namespace.NamespaceService.Consistency;
+import io.tidemark.node.namespace.Consistency;
 import io.tidemark.node.service.Admission;
 import io.tidemark.node.service.request.Problem;
 import io.tidemark.node.service.request.ProblemException;

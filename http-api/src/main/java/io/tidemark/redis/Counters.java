@@ -4,7 +4,7 @@ import io.tidemark.core.value.NamespaceName;
 import io.tidemark.http.api.namespace.CounterHome;
 import io.tidemark.http.api.namespace.CounterStatus;
 import io.tidemark.http.api.namespace.DeletedCounter;
-import io.tidemark.node.namespace.NamespaceService.Consistency;
+import io.tidemark.node.namespace.Consistency;
 import io.tidemark.node.service.request.Credential;
 import io.tidemark.node.service.request.RequestContext;
 import io.tidemark.node.service.request.Requester;

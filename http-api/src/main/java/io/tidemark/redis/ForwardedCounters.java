@@ -28,7 +28,7 @@ import io.tidemark.http.forward.ResponseSink;
 import io.tidemark.http.json.ApiJson;
 import io.tidemark.http.json.ApiNames;
 import io.tidemark.http.problem.HttpProblems;
-import io.tidemark.node.namespace.NamespaceService.Consistency;
+import io.tidemark.node.namespace.Consistency;
 import io.tidemark.node.service.request.Problem;
 import io.tidemark.node.service.request.Result;
 import io.tidemark.redis.Counters.Client;

@@ -6,7 +6,7 @@ import io.tidemark.core.value.NamespaceName;
 import io.tidemark.core.value.TenantId;
 import io.tidemark.http.api.namespace.CounterHome;
 import io.tidemark.node.NodeServices;
-import io.tidemark.node.namespace.NamespaceService.Consistency;
+import io.tidemark.node.namespace.Consistency;
 import io.tidemark.node.service.Caches;
 import io.tidemark.node.service.request.Caller;
 import io.tidemark.node.service.request.Problem;

@@ -9,7 +9,7 @@ import io.tidemark.http.api.namespace.CounterHome;
 import io.tidemark.http.api.namespace.CounterStatus;
 import io.tidemark.http.api.namespace.DeletedCounter;
 import io.tidemark.node.NodeServices;
-import io.tidemark.node.namespace.NamespaceService.Consistency;
+import io.tidemark.node.namespace.Consistency;
 import io.tidemark.node.namespace.NamespaceService.Options;
 import io.tidemark.node.namespace.Safeguard;
 import io.tidemark.node.namespace.mark.MarkService;
@@ -34,7 +34,7 @@ record MemberCounters(NodeServices node) implements Counters {
     NamespaceRule rule = PlainRule.startingAt(start, key.description());
     return Result.attempt(() -> {
       var created =
-          node.serving().namespaces().createKey(client.context(), key.name(), rule, key.spelling());
+          node.serving().redisKeys().createKey(client.context(), key.name(), rule, key.spelling());
       return CounterStatus.of(node.serving(), created, Consistency.LOCAL);
     });
   }

@@ -4,7 +4,7 @@ import io.tidemark.access.Permission;
 import io.tidemark.core.value.NamespaceName;
 import io.tidemark.http.api.namespace.CounterStatus;
 import io.tidemark.http.capacity.BatchTurns;
-import io.tidemark.node.namespace.NamespaceService.Consistency;
+import io.tidemark.node.namespace.Consistency;
 import io.tidemark.node.service.IdText;
 import io.tidemark.node.service.request.Caller;
 import io.tidemark.node.service.request.Problem;

@@ -11,7 +11,7 @@ import io.tidemark.http.capacity.BatchTurns;
 import io.tidemark.http.capacity.WaitingRequests;
 import io.tidemark.http.capacity.WaitingRequests.Claim;
 import io.tidemark.node.NodeServices;
-import io.tidemark.node.namespace.NamespaceService.Consistency;
+import io.tidemark.node.namespace.Consistency;
 import io.tidemark.node.service.Admission;
 import io.tidemark.node.service.IdIssuing.BlockingRunner;
 import io.tidemark.node.service.IdText;

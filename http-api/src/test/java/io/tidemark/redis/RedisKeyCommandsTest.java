@@ -21,7 +21,7 @@ import io.tidemark.core.value.NamespaceName;
 import io.tidemark.core.value.TenantId;
 import io.tidemark.http.ObservedNode;
 import io.tidemark.node.cluster.peer.FakePeers;
-import io.tidemark.node.namespace.NamespaceService.Consistency;
+import io.tidemark.node.namespace.Consistency;
 import io.tidemark.node.namespace.mark.MarkService;
 import io.tidemark.node.service.IdIssuing;
 import io.tidemark.node.service.IssueRequest;

@@ -7,7 +7,10 @@ import io.tidemark.node.access.guard.GuardedCompensations;
 import io.tidemark.node.access.guard.GuardedTransactions;
 import io.tidemark.node.issue.lease.LeaseService;
 import io.tidemark.node.log.DryRunService;
+import io.tidemark.node.namespace.NamespaceReadService;
 import io.tidemark.node.namespace.NamespaceService;
+import io.tidemark.node.namespace.PreviewService;
+import io.tidemark.node.namespace.RedisKeyService;
 import io.tidemark.node.namespace.decode.DecodingService;
 import io.tidemark.node.namespace.mark.MarkService;
 import io.tidemark.node.operate.LimitService;
@@ -37,6 +40,9 @@ import io.tidemark.node.tenant.TenantService;
  */
 public record ServiceSet(
     NamespaceService namespaces,
+    NamespaceReadService namespaceReads,
+    PreviewService previews,
+    RedisKeyService redisKeys,
     MarkService marks,
     LineService lines,
     DecodingService decoding,

@@ -108,7 +108,7 @@ public final class Serving implements IdIssuing {
 
   private Result<IssuedIds> explained(IssueRequest request, Result<IssuedIds> result) {
     return result instanceof Result.Failure<IssuedIds>(Problem problem)
-        ? Result.failure(parts.services.namespaces().explained(request, problem))
+        ? Result.failure(parts.services.namespaceReads().explained(request, problem))
         : result;
   }
 

@@ -41,8 +41,11 @@ import io.tidemark.node.log.ReadGate;
 import io.tidemark.node.log.ReplicatedLog;
 import io.tidemark.node.log.StateReader;
 import io.tidemark.node.log.TenantShares;
+import io.tidemark.node.namespace.NamespaceReadService;
 import io.tidemark.node.namespace.NamespaceService;
 import io.tidemark.node.namespace.NamespaceWatch;
+import io.tidemark.node.namespace.PreviewService;
+import io.tidemark.node.namespace.RedisKeyService;
 import io.tidemark.node.namespace.decode.DecodingService;
 import io.tidemark.node.namespace.mark.LeaderRanges;
 import io.tidemark.node.namespace.mark.MarkService;
@@ -263,8 +266,12 @@ final class ServingComponents {
     // Operators need these services while the archive is down, and they hand out no IDs.
     ClusterState ungated = cluster.ungated();
     ArchiveService archive = new ArchiveService(commands, ungated, member.archive(), ticker);
+    NamespaceReadService reads = new NamespaceReadService(cluster, scans, wall, printing, watch);
     return new ServiceSet(
-        new NamespaceService(commands, peers, cluster, scans, limits, wall, printing, watch),
+        new NamespaceService(commands, peers, cluster, scans, limits, wall),
+        reads,
+        new PreviewService(cluster, scans, wall, printing),
+        new RedisKeyService(commands, cluster, reads),
         new MarkService(
             commands,
             peers,

@@ -204,8 +204,8 @@ public final class Mutants {
             false,
             List.of(
                 new Edit(
-                    NODE + "namespace/NamespaceService.java",
-                    "if (consistency == Consistency.LINEARIZABLE) {",
+                    NODE + "namespace/Consistency.java",
+                    "if (this == LINEARIZABLE) {",
                     "if (false) {"))),
         new Mutant(
             "incarnation-number-used-again",

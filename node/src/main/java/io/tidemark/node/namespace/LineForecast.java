@@ -12,7 +12,7 @@ import io.tidemark.core.state.View;
 import io.tidemark.core.value.PeriodLabel;
 import io.tidemark.node.issue.period.PeriodCalendar;
 import io.tidemark.node.issue.period.PeriodSpan;
-import io.tidemark.node.namespace.NamespaceService.LineStatus;
+import io.tidemark.node.namespace.NamespaceReadService.LineStatus;
 import io.tidemark.node.namespace.Outlook.Line;
 import java.time.Instant;
 import java.time.InstantSource;

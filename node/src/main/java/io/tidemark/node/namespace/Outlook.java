@@ -1,6 +1,6 @@
 package io.tidemark.node.namespace;
 
-import io.tidemark.node.namespace.NamespaceService.LineStatus;
+import io.tidemark.node.namespace.NamespaceReadService.LineStatus;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;

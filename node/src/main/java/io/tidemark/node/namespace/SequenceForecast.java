@@ -24,8 +24,8 @@ import io.tidemark.core.value.PeriodLabel;
 import io.tidemark.node.issue.period.PeriodCalendar;
 import io.tidemark.node.issue.period.PeriodSpan;
 import io.tidemark.node.issue.support.SequencePrinting;
-import io.tidemark.node.namespace.NamespaceService.Listed;
-import io.tidemark.node.namespace.NamespaceService.Preview;
+import io.tidemark.node.namespace.NamespaceReadService.Listed;
+import io.tidemark.node.namespace.PreviewService.Preview;
 import io.tidemark.node.service.DocumentDate;
 import io.tidemark.node.service.request.Problem;
 import io.tidemark.node.service.request.ProblemException;
@@ -166,7 +166,7 @@ final class SequenceForecast {
     if (sequence == null) {
       List<String> examples =
           ExampleIds.of(
-              rule, wall.millis(), NamespaceService.PREVIEW_IDS, ThreadLocalRandom.current());
+              rule, wall.millis(), PreviewService.PREVIEW_IDS, ThreadLocalRandom.current());
       return new Preview(Optional.empty(), examples, StorageAdvice.of(rule, examples.getFirst()));
     }
     requireKnownZone(name, rule);
@@ -205,7 +205,7 @@ final class SequenceForecast {
             : Lines.firstValue(view, namespace, span.label(), span.proposed());
     long count =
         Math.min(
-            NamespaceService.PREVIEW_IDS,
+            PreviewService.PREVIEW_IDS,
             sequence.bounded(details.series(), epoch).remainingFrom(value));
     LongFunction<String> print =
         each ->

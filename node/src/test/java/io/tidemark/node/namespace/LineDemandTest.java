@@ -26,7 +26,7 @@ import io.tidemark.core.value.PeriodLabel;
 import io.tidemark.core.value.TimeWindow;
 import io.tidemark.node.issue.TestingNode;
 import io.tidemark.node.log.ClientCommands;
-import io.tidemark.node.namespace.NamespaceService.LineStatus;
+import io.tidemark.node.namespace.NamespaceReadService.LineStatus;
 import io.tidemark.node.register.transaction.OpenRequest;
 import io.tidemark.node.register.transaction.OpenRequest.Item;
 import io.tidemark.node.register.transaction.OpenRequest.Name;

@@ -46,11 +46,10 @@ import io.tidemark.node.log.FakeLog.Fate;
 import io.tidemark.node.log.Proposer;
 import io.tidemark.node.log.ReplicatedLog.ReadPoint;
 import io.tidemark.node.log.TestCommands;
+import io.tidemark.node.namespace.NamespaceReadService.Listed;
+import io.tidemark.node.namespace.NamespaceReadService.Page;
 import io.tidemark.node.namespace.NamespaceService.Change;
-import io.tidemark.node.namespace.NamespaceService.Consistency;
-import io.tidemark.node.namespace.NamespaceService.Listed;
-import io.tidemark.node.namespace.NamespaceService.Page;
-import io.tidemark.node.namespace.NamespaceService.Preview;
+import io.tidemark.node.namespace.PreviewService.Preview;
 import io.tidemark.node.namespace.mark.MarkService;
 import io.tidemark.node.namespace.mark.MarkService.Raised;
 import io.tidemark.node.namespace.mark.TestingMarks;
@@ -93,6 +92,15 @@ final class NamespaceServiceTest {
   private final TestingNode node = new TestingNode();
   private final FakePeers peers = new FakePeers();
   private final NamespaceService service = service(node.proposer);
+  private final NamespaceReadService reads =
+      new NamespaceReadService(
+          node.state,
+          scans,
+          node.clock,
+          node.context.printing(),
+          new NamespaceWatch(node.log.store()::read, scans, node.clock, node.ticker));
+  private final PreviewService previews =
+      new PreviewService(node.state, scans, node.clock, node.context.printing());
 
   private final MarkService marks = TestingMarks.of(node, peers);
 
@@ -103,9 +111,7 @@ final class NamespaceServiceTest {
         node.state,
         scans,
         node.limits,
-        node.clock,
-        node.context.printing(),
-        new NamespaceWatch(node.log.store()::read, scans, node.clock, node.ticker));
+        node.clock);
   }
 
   private static <T> T run(Supplier<T> call) {
@@ -193,7 +199,7 @@ final class NamespaceServiceTest {
     put(RULE, Precondition.none());
     assertEquals(new Raised(1, 5_000, false, "5000", List.of()), raise(5_000));
     assertEquals(Problem.Code.MARK_NOT_RAISED, problemOf(() -> raise(5_000)).code());
-    Listed listed = run(() -> service.get(CONTEXT, ORDERS, Consistency.LOCAL));
+    Listed listed = run(() -> reads.get(CONTEXT, ORDERS, Consistency.LOCAL));
     assertEquals(OptionalLong.of(5_000), listed.highWaterMark());
   }
 
@@ -415,7 +421,7 @@ final class NamespaceServiceTest {
     int pages = 0;
     do {
       Optional<String> from = token;
-      Page page = run(() -> service.list(CONTEXT, 10, from, Consistency.LINEARIZABLE, ""));
+      Page page = run(() -> reads.list(CONTEXT, 10, from, Consistency.LINEARIZABLE, ""));
       page.namespaces().forEach(each -> listed.add(each.namespace().name().value()));
       assertTrue(page.namespaces().size() <= 10);
       token = page.nextPageToken();
@@ -428,7 +434,7 @@ final class NamespaceServiceTest {
   @Test
   void aPageThatEndsWithTheLastNamespaceIsTheLast() {
     node.put("orders", SequenceRule.DEFAULT);
-    Page page = run(() -> service.list(CONTEXT, 2, Optional.empty(), Consistency.LOCAL, ""));
+    Page page = run(() -> reads.list(CONTEXT, 2, Optional.empty(), Consistency.LOCAL, ""));
     assertEquals(2, page.namespaces().size());
     assertEquals(Optional.empty(), page.nextPageToken());
     assertFalse(page.namespaces().getFirst().highWaterMark().isPresent(), "uuid7 has no line");
@@ -452,8 +458,8 @@ final class NamespaceServiceTest {
             "",
             IdQuota.UNLIMITED);
     RequestContext context = new RequestContext(reader, "request-1");
-    Page first = run(() -> service.list(context, 2, Optional.empty(), Consistency.LOCAL, ""));
-    Page last = run(() -> service.list(context, 2, first.nextPageToken(), Consistency.LOCAL, ""));
+    Page first = run(() -> reads.list(context, 2, Optional.empty(), Consistency.LOCAL, ""));
+    Page last = run(() -> reads.list(context, 2, first.nextPageToken(), Consistency.LOCAL, ""));
     assertEquals(
         List.of("orders-a", "orders-b", "orders-c"),
         Stream.concat(first.namespaces().stream(), last.namespaces().stream())
@@ -465,7 +471,7 @@ final class NamespaceServiceTest {
   @Test
   void aForeignPageTokenIsRefused() {
     Problem refusal =
-        problemOf(() -> service.list(CONTEXT, 10, Optional.of("No Name!"), Consistency.LOCAL, ""));
+        problemOf(() -> reads.list(CONTEXT, 10, Optional.of("No Name!"), Consistency.LOCAL, ""));
     assertEquals(Problem.Code.PAGE_TOKEN_INVALID, refusal.code());
   }
 
@@ -476,9 +482,9 @@ final class NamespaceServiceTest {
       node.ticker.advanceMillis(1_000);
       return new ReadPoint.Unreachable("no majority");
     });
-    Problem refusal = problemOf(() -> service.get(CONTEXT, ORDERS, Consistency.LINEARIZABLE));
+    Problem refusal = problemOf(() -> reads.get(CONTEXT, ORDERS, Consistency.LINEARIZABLE));
     assertEquals(Problem.Code.NO_QUORUM, refusal.code());
-    Listed local = run(() -> service.get(CONTEXT, ORDERS, Consistency.LOCAL));
+    Listed local = run(() -> reads.get(CONTEXT, ORDERS, Consistency.LOCAL));
     assertEquals(ORDERS, local.namespace().name());
   }
 
@@ -488,7 +494,7 @@ final class NamespaceServiceTest {
   }
 
   private Preview preview(NamespaceRule rule, boolean neverIssued) {
-    return run(() -> service.preview(CONTEXT, ORDERS, Optional.of(rule), neverIssued, null, null));
+    return run(() -> previews.preview(CONTEXT, ORDERS, Optional.of(rule), neverIssued, null, null));
   }
 
   static List<Arguments> aPreviewWarnsOfCollisionsInCaseInsensitiveColumns() {
@@ -568,17 +574,17 @@ final class NamespaceServiceTest {
     put(rule, Precondition.none());
     DocumentDate date = DocumentDate.parse("2031-04-05").orElseThrow();
     Preview preview =
-        run(() -> service.preview(CONTEXT, ORDERS, Optional.empty(), false, "acme", date));
+        run(() -> previews.preview(CONTEXT, ORDERS, Optional.empty(), false, "acme", date));
     assertEquals("acme/2031-04/001", preview.examples().getFirst());
     assertEquals(Optional.of("2031"), preview.period());
     assertTrue(preview(rule, false).examples().getFirst().startsWith("EXAMPLE/"));
     assertEquals(
         Problem.Code.SERIES_INVALID,
-        problemOf(() -> service.preview(CONTEXT, ORDERS, Optional.empty(), false, "a b", null))
+        problemOf(() -> previews.preview(CONTEXT, ORDERS, Optional.empty(), false, "a b", null))
             .code());
     assertEquals(
         OptionalLong.empty(),
-        run(() -> service.get(CONTEXT, ORDERS, Consistency.LOCAL)).highWaterMark());
+        run(() -> reads.get(CONTEXT, ORDERS, Consistency.LOCAL)).highWaterMark());
   }
 
   @Test
@@ -642,14 +648,14 @@ final class NamespaceServiceTest {
     IssueRequest request =
         new IssueRequest(CONTEXT, new IssueRequest.Source.OfNamespace(ORDERS), 1);
     Problem ended = Problem.refused(Problem.Code.SEQUENCE_EXHAUSTED, "0 values left");
-    String refusal = service.explained(request, ended).detail();
+    String refusal = reads.explained(request, ended).detail();
     assertTrue(refusal.startsWith("0 values left; 1000000 values were passed over"), refusal);
     assertTrue(refusal.contains("never_issued"), refusal);
 
     run(() -> service.put(CONTEXT, ORDERS, vouchers, Precondition.none(), true, FOR_REAL));
-    assertEquals(ended, service.explained(request, ended));
+    assertEquals(ended, reads.explained(request, ended));
     Preview after =
-        run(() -> service.preview(CONTEXT, ORDERS, Optional.empty(), false, null, null));
+        run(() -> previews.preview(CONTEXT, ORDERS, Optional.empty(), false, null, null));
     assertEquals("V0001", after.examples().getFirst());
     assertEquals(List.of(), after.warnings());
   }
@@ -675,8 +681,8 @@ final class NamespaceServiceTest {
       node.put(name, SequenceRule.DEFAULT);
     }
 
-    Page first = service.list(CONTEXT, 2, Optional.empty(), Consistency.LOCAL, "ORDer");
-    Page last = service.list(CONTEXT, 2, first.nextPageToken(), Consistency.LOCAL, "ORDer");
+    Page first = reads.list(CONTEXT, 2, Optional.empty(), Consistency.LOCAL, "ORDer");
+    Page last = reads.list(CONTEXT, 2, first.nextPageToken(), Consistency.LOCAL, "ORDer");
 
     assertEquals(
         List.of("eu-orders", "orders", "us-orders-old"),
@@ -685,8 +691,7 @@ final class NamespaceServiceTest {
             .toList());
     assertEquals(Optional.empty(), last.nextPageToken());
     assertEquals(
-        List.of(),
-        service.list(CONTEXT, 2, Optional.empty(), Consistency.LOCAL, "<b>").namespaces());
+        List.of(), reads.list(CONTEXT, 2, Optional.empty(), Consistency.LOCAL, "<b>").namespaces());
   }
 
   @Test
@@ -695,19 +700,18 @@ final class NamespaceServiceTest {
       node.put("n" + i, SequenceRule.DEFAULT);
     }
     node.put("orders", SequenceRule.DEFAULT);
-    Page found = service.list(CONTEXT, 2, Optional.empty(), Consistency.LOCAL, "ord");
+    Page found = reads.list(CONTEXT, 2, Optional.empty(), Consistency.LOCAL, "ord");
     assertEquals(
         List.of(ORDERS), found.namespaces().stream().map(each -> each.namespace().name()).toList());
 
     scans.close();
     assertEquals(
         Problem.Code.DRAINING,
-        problemOf(() -> service.list(CONTEXT, 2, Optional.empty(), Consistency.LOCAL, "ord"))
-            .code());
+        problemOf(() -> reads.list(CONTEXT, 2, Optional.empty(), Consistency.LOCAL, "ord")).code());
     assertEquals(
-        2, service.list(CONTEXT, 2, Optional.empty(), Consistency.LOCAL, "n1").namespaces().size());
+        2, reads.list(CONTEXT, 2, Optional.empty(), Consistency.LOCAL, "n1").namespaces().size());
     assertEquals(
         1_000,
-        service.list(CONTEXT, 1_000, Optional.empty(), Consistency.LOCAL, "").namespaces().size());
+        reads.list(CONTEXT, 1_000, Optional.empty(), Consistency.LOCAL, "").namespaces().size());
   }
 }

@@ -23,14 +23,11 @@ import io.tidemark.core.transaction.TransactionAttempts;
 import io.tidemark.core.transaction.TransactionCommand;
 import io.tidemark.core.value.DocumentDetails;
 import io.tidemark.core.value.TenantId;
-import io.tidemark.node.cluster.peer.FakePeers;
 import io.tidemark.node.config.NodeLimits;
 import io.tidemark.node.issue.TestingNode;
 import io.tidemark.node.issue.period.PeriodCalendar;
 import io.tidemark.node.issue.period.PeriodSpan;
-import io.tidemark.node.log.ClientCommands;
 import io.tidemark.node.log.StateReader;
-import io.tidemark.node.namespace.NamespaceService.Consistency;
 import io.tidemark.node.operate.meter.NamespaceMeters;
 import io.tidemark.node.service.request.JobThread;
 import io.tidemark.node.service.request.LoadControl;
@@ -267,16 +264,8 @@ final class NamespaceWatchTest {
     NamespaceRecord none = node.put("c-none", invoices("{series}-{seq:1}", Reset.NONE));
     issue(none, "OSL", 9);
     assertTrue(watch.refresh());
-    NamespaceService service =
-        new NamespaceService(
-            new ClientCommands(node.proposer, node.leaderTracker),
-            new FakePeers(),
-            node.state,
-            scans,
-            node.limits,
-            node.clock,
-            node.context.printing(),
-            watch);
+    NamespaceReadService service =
+        new NamespaceReadService(node.state, scans, node.clock, node.context.printing(), watch);
     Function<RequestContext, List<String>> ending =
         context ->
             service.listEnding(context, 10, Consistency.LOCAL, "").namespaces().stream()

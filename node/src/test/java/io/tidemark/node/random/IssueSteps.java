@@ -138,7 +138,7 @@ final class IssueSteps {
                   return client.node().issue(request).orThrow();
                 } catch (ProblemException e) {
                   throw new ProblemException(
-                      client.node().namespaces.explained(request, e.problem()));
+                      client.node().namespaceReads.explained(request, e.problem()));
                 }
               })
           .ifPresent(issued -> {

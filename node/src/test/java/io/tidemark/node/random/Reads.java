@@ -10,7 +10,8 @@ import io.tidemark.core.tenant.DailyUsage;
 import io.tidemark.core.value.DocumentId;
 import io.tidemark.core.value.NamespaceName;
 import io.tidemark.core.value.TenantId;
-import io.tidemark.node.namespace.NamespaceService;
+import io.tidemark.node.namespace.Consistency;
+import io.tidemark.node.namespace.NamespaceReadService;
 import io.tidemark.node.namespace.decode.Reading;
 import io.tidemark.node.namespace.mark.MarkService;
 import io.tidemark.node.operate.search.SearchService;
@@ -163,9 +164,8 @@ record Reads(Client client) {
     Map<DocumentId, DocumentService.Document> documents = new HashMap<>();
     pages(
             "namespaces",
-            token ->
-                node.namespaces.list(context, PAGE, token, NamespaceService.Consistency.LOCAL, ""),
-            NamespaceService.Page::nextPageToken)
+            token -> node.namespaceReads.list(context, PAGE, token, Consistency.LOCAL, ""),
+            NamespaceReadService.Page::nextPageToken)
         .stream()
         .flatMap(page -> page.namespaces().stream())
         .forEach(listed -> checkNamespace(context, listed.namespace(), documents));
@@ -200,9 +200,8 @@ record Reads(Client client) {
       Map<DocumentId, DocumentService.Document> found) {
     ServedNode node = client.node();
     NamespaceName name = namespace.name();
-    expect(
-        "namespace", () -> node.namespaces.get(context, name, NamespaceService.Consistency.LOCAL));
-    attempt(() -> node.namespaces.preview(context, name, Optional.empty(), false, null, null));
+    expect("namespace", () -> node.namespaceReads.get(context, name, Consistency.LOCAL));
+    attempt(() -> node.previews.preview(context, name, Optional.empty(), false, null, null));
     pages(
         "hold",
         token -> node.marks.hold(context, name, PAGE, token),

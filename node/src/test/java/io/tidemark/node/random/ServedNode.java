@@ -52,8 +52,10 @@ import io.tidemark.node.log.QuorumRead;
 import io.tidemark.node.log.StateReader;
 import io.tidemark.node.log.TenantShares;
 import io.tidemark.node.log.counter.TestCounters;
+import io.tidemark.node.namespace.NamespaceReadService;
 import io.tidemark.node.namespace.NamespaceService;
 import io.tidemark.node.namespace.NamespaceWatch;
+import io.tidemark.node.namespace.PreviewService;
 import io.tidemark.node.namespace.decode.DecodingService;
 import io.tidemark.node.namespace.mark.LeaderRanges;
 import io.tidemark.node.namespace.mark.MarkService;
@@ -97,6 +99,8 @@ final class ServedNode {
   final IssuingService issuing;
   private final DocumentIssuing documentIssuing;
   final NamespaceService namespaces;
+  final NamespaceReadService namespaceReads;
+  final PreviewService previews;
   final MarkService marks;
   final DecodingService decoding;
   final DocumentService documents;
@@ -176,8 +180,9 @@ final class ServedNode {
 
     NamespaceWatch watch = new NamespaceWatch(log, on.scans(), clock, ticker);
     log.reportMovesTo(name, watch.moves());
-    namespaces =
-        new NamespaceService(commands, peers, state, on.scans(), LIMITS, clock, printing, watch);
+    namespaces = new NamespaceService(commands, peers, state, on.scans(), LIMITS, clock);
+    namespaceReads = new NamespaceReadService(state, on.scans(), clock, printing, watch);
+    previews = new PreviewService(state, on.scans(), clock, printing);
     marks =
         new MarkService(
             commands,

@@ -3,7 +3,7 @@ package io.tidemark.http.api.namespace;
 import io.tidemark.core.namespace.KeySpelling;
 import io.tidemark.core.value.NamespaceName;
 import io.tidemark.node.ServiceSet;
-import io.tidemark.node.namespace.NamespaceService.Consistency;
+import io.tidemark.node.namespace.Consistency;
 import io.tidemark.node.service.request.Problem;
 import io.tidemark.node.service.request.ProblemException;
 import io.tidemark.node.service.request.RequestContext;
@@ -25,7 +25,7 @@ public record CounterHome(String name, Boolean vacant) {
       NamespaceName name,
       @Nullable KeySpelling spelling,
       Consistency consistency) {
-    return switch (services.namespaces().home(context, name, spelling, consistency)) {
+    return switch (services.redisKeys().home(context, name, spelling, consistency)) {
       case KeySpelling.Stored(NamespaceName stored) -> new CounterHome(stored.value(), false);
       case KeySpelling.Vacant(NamespaceName vacant) -> new CounterHome(vacant.value(), true);
       case KeySpelling.Refused(String detail) ->

@@ -11,8 +11,8 @@ import io.tidemark.core.value.NamespaceName;
 import io.tidemark.http.json.ApiNames;
 import io.tidemark.http.json.LongAsString;
 import io.tidemark.node.ServiceSet;
-import io.tidemark.node.namespace.NamespaceService.Consistency;
-import io.tidemark.node.namespace.NamespaceService.Listed;
+import io.tidemark.node.namespace.Consistency;
+import io.tidemark.node.namespace.NamespaceReadService.Listed;
 import io.tidemark.node.service.request.RequestContext;
 import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
@@ -51,7 +51,7 @@ public record CounterStatus(
   /** Reads a namespace of any kind. Blocks. */
   public static CounterStatus read(
       ServiceSet services, RequestContext context, NamespaceName name, Consistency consistency) {
-    return of(services, services.namespaces().get(context, name, consistency), consistency);
+    return of(services, services.namespaceReads().get(context, name, consistency), consistency);
   }
 
   /** Completes what was read of a namespace. Blocks, unless the read was local. */

@@ -4,7 +4,7 @@ import io.tidemark.core.namespace.SequenceRule;
 import io.tidemark.core.value.NamespaceName;
 import io.tidemark.http.json.LongAsString;
 import io.tidemark.node.ServiceSet;
-import io.tidemark.node.namespace.NamespaceService.Listed;
+import io.tidemark.node.namespace.NamespaceReadService.Listed;
 import io.tidemark.node.service.request.Problem;
 import io.tidemark.node.service.request.ProblemException;
 import io.tidemark.node.service.request.RequestContext;
@@ -22,7 +22,7 @@ public record DeletedCounter(@LongAsString Long start, @LongAsString Long highWa
    */
   public static DeletedCounter read(
       ServiceSet services, RequestContext context, NamespaceName name) {
-    Listed listed = services.namespaces().findDeleted(context, name).orElse(null);
+    Listed listed = services.namespaceReads().findDeleted(context, name).orElse(null);
     SequenceRule rule = listed == null ? null : listed.namespace().rule().sequence();
     if (listed == null
         || rule == null

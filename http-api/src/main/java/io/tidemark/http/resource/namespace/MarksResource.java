@@ -36,7 +36,7 @@ import io.tidemark.http.edge.IdempotencyKey;
 import io.tidemark.http.edge.Requests;
 import io.tidemark.http.problem.HttpProblems;
 import io.tidemark.http.resource.Services;
-import io.tidemark.node.namespace.NamespaceService.Consistency;
+import io.tidemark.node.namespace.Consistency;
 import io.tidemark.node.namespace.mark.MarkService;
 import io.tidemark.node.namespace.mark.MarkService.Raised;
 import io.tidemark.node.service.Idempotency;

@@ -10,9 +10,10 @@ import io.tidemark.http.api.namespace.Namespace;
 import io.tidemark.http.edge.Exchange;
 import io.tidemark.http.edge.Preconditions;
 import io.tidemark.http.json.ApiJson;
+import io.tidemark.node.namespace.Consistency;
+import io.tidemark.node.namespace.NamespaceReadService;
 import io.tidemark.node.namespace.NamespaceService;
 import io.tidemark.node.namespace.NamespaceService.Change;
-import io.tidemark.node.namespace.NamespaceService.Consistency;
 import io.tidemark.node.service.request.Problem;
 import io.tidemark.node.service.request.ProblemException;
 import java.util.Optional;
@@ -27,9 +28,11 @@ final class NamespaceChanges {
   private static final int ATTEMPTS_MAX = 5;
 
   private final NamespaceService node;
+  private final NamespaceReadService reads;
 
-  NamespaceChanges(NamespaceService node) {
+  NamespaceChanges(NamespaceService node, NamespaceReadService reads) {
     this.node = node;
+    this.reads = reads;
   }
 
   /** Computes the new definition of a namespace from the stored one. */
@@ -57,7 +60,8 @@ final class NamespaceChanges {
       if (!e.isRefusal(Problem.Code.RULE_FROZEN)) {
         throw e;
       }
-      throw node.findDeleted(exchange.context(), name)
+      throw reads
+          .findDeleted(exchange.context(), name)
           .map(deleted -> withFormerValues(e.problem(), deleted.namespace()))
           .orElse(e);
     }
@@ -149,7 +153,7 @@ final class NamespaceChanges {
 
   private Optional<NamespaceRecord> stored(Exchange exchange, NamespaceName name) {
     try {
-      return Optional.of(node.get(exchange.context(), name, Consistency.LINEARIZABLE).namespace());
+      return Optional.of(reads.get(exchange.context(), name, Consistency.LINEARIZABLE).namespace());
     } catch (ProblemException e) {
       if (!e.isRefusal(Problem.Code.NAMESPACE_NOT_FOUND)) {
         throw e;

@@ -41,11 +41,13 @@ import io.tidemark.http.edge.Requests;
 import io.tidemark.http.json.JsonFields;
 import io.tidemark.http.problem.HttpProblems;
 import io.tidemark.http.resource.Services;
+import io.tidemark.node.namespace.Consistency;
 import io.tidemark.node.namespace.MergedRule;
+import io.tidemark.node.namespace.NamespaceReadService;
+import io.tidemark.node.namespace.NamespaceReadService.Listed;
 import io.tidemark.node.namespace.NamespaceService;
 import io.tidemark.node.namespace.NamespaceService.Change;
-import io.tidemark.node.namespace.NamespaceService.Consistency;
-import io.tidemark.node.namespace.NamespaceService.Listed;
+import io.tidemark.node.namespace.PreviewService;
 import io.tidemark.node.namespace.Safeguard;
 import io.tidemark.node.service.DocumentDate;
 import io.tidemark.node.service.request.Problem.Code;
@@ -92,7 +94,7 @@ final class NamespacesResource {
   @Errors(Code.PAGE_TOKEN_INVALID)
   NamespacePage listNamespaces(
       Exchange exchange,
-      @QueryValue(defaultValue = "100") @Min(1) @Max(NamespaceService.PAGE_MAX) int limit,
+      @QueryValue(defaultValue = "100") @Min(1) @Max(NamespaceReadService.PAGE_MAX) int limit,
       @QueryValue("page_token") @Nullable String pageToken,
       @QueryValue(defaultValue = "linearizable") Consistency consistency,
       @QueryValue @Nullable String search,
@@ -102,10 +104,10 @@ final class NamespacesResource {
       throw ProblemException.invalidPageToken(pageToken);
     }
     String part = Objects.requireNonNullElse(search, "");
-    NamespaceService.Page page =
+    NamespaceReadService.Page page =
         ending && !deleted
-            ? namespaces().listEnding(exchange.context(), limit, consistency, part)
-            : namespaces()
+            ? reads().listEnding(exchange.context(), limit, consistency, part)
+            : reads()
                 .list(
                     exchange.context(),
                     limit,
@@ -133,7 +135,7 @@ final class NamespacesResource {
       Exchange exchange,
       @PathVariable String name,
       @QueryValue(defaultValue = "linearizable") Consistency consistency) {
-    Listed listed = namespaces().get(exchange.context(), Requests.namespace(name), consistency);
+    Listed listed = reads().get(exchange.context(), Requests.namespace(name), consistency);
     return withEtag(HttpStatus.OK, Namespace.of(listed));
   }
 
@@ -340,8 +342,8 @@ final class NamespacesResource {
     Optional<NamespaceBody> parsed =
         fields.isEmpty() ? Optional.empty() : Optional.of(previewed(exchange, namespace, fields));
     boolean neverIssued = parsed.map(NamespaceBody::neverIssued).orElse(false);
-    NamespaceService.Preview preview =
-        namespaces()
+    PreviewService.Preview preview =
+        previews()
             .preview(
                 exchange.context(),
                 namespace,
@@ -360,10 +362,10 @@ final class NamespacesResource {
     Set<Safeguard> omitted = RuleParser.omitted(fields);
     NamespaceBody body = RuleParser.parse(name, fields);
     if (!alone) {
-      MergedRule merged = namespaces().merged(exchange.context(), name, body.rule(), omitted);
+      MergedRule merged = previews().merged(exchange.context(), name, body.rule(), omitted);
       return new NamespaceBody(merged.rule(), body.neverIssued());
     }
-    Listed stored = namespaces().get(exchange.context(), name, Consistency.LINEARIZABLE);
+    Listed stored = reads().get(exchange.context(), name, Consistency.LINEARIZABLE);
     return new NamespaceBody(stored.namespace().rule().withClosing(body.rule().closing()), false);
   }
 
@@ -379,8 +381,16 @@ final class NamespacesResource {
     return services.open().namespaces();
   }
 
+  private NamespaceReadService reads() {
+    return services.open().namespaceReads();
+  }
+
+  private PreviewService previews() {
+    return services.open().previews();
+  }
+
   private NamespaceChanges changes() {
-    return new NamespaceChanges(namespaces());
+    return new NamespaceChanges(namespaces(), reads());
   }
 
   private static HttpResponse<Namespace> changed(NamespaceService.Options options, Change change) {

@@ -12,7 +12,7 @@ import io.tidemark.http.json.ApiJson;
 import io.tidemark.http.resource.Services;
 import io.tidemark.importer.RegisterAccess;
 import io.tidemark.node.ServiceSet;
-import io.tidemark.node.namespace.NamespaceService.Consistency;
+import io.tidemark.node.namespace.Consistency;
 import io.tidemark.node.register.document.DocumentService;
 import io.tidemark.node.service.request.Problem;
 import io.tidemark.node.service.request.ProblemException;
@@ -40,7 +40,7 @@ final class LocalRegister implements RegisterAccess {
 
   @Override
   public Namespace namespace() {
-    return Namespace.of(open().namespaces().get(context, name, Consistency.LINEARIZABLE));
+    return Namespace.of(open().namespaceReads().get(context, name, Consistency.LINEARIZABLE));
   }
 
   @Override

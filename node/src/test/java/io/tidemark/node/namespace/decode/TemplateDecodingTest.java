@@ -29,12 +29,14 @@ import io.tidemark.node.issue.TestingNode;
 import io.tidemark.node.issue.support.IdGenerator;
 import io.tidemark.node.log.ClientCommands;
 import io.tidemark.node.log.TestingClock;
+import io.tidemark.node.namespace.Consistency;
+import io.tidemark.node.namespace.NamespaceReadService;
+import io.tidemark.node.namespace.NamespaceReadService.LineStatus;
+import io.tidemark.node.namespace.NamespaceReadService.Listed;
 import io.tidemark.node.namespace.NamespaceService;
-import io.tidemark.node.namespace.NamespaceService.Consistency;
-import io.tidemark.node.namespace.NamespaceService.LineStatus;
-import io.tidemark.node.namespace.NamespaceService.Listed;
-import io.tidemark.node.namespace.NamespaceService.Preview;
 import io.tidemark.node.namespace.NamespaceWatch;
+import io.tidemark.node.namespace.PreviewService;
+import io.tidemark.node.namespace.PreviewService.Preview;
 import io.tidemark.node.namespace.decode.Reading.Printed;
 import io.tidemark.node.namespace.mark.MarkService.Raise;
 import io.tidemark.node.namespace.mark.MarkService.Raised;
@@ -74,6 +76,13 @@ class TemplateDecodingTest {
           node.state,
           node.load.scans(),
           node.limits,
+          node.clock);
+  private final PreviewService previews =
+      new PreviewService(node.state, node.load.scans(), node.clock, node.context.printing());
+  private final NamespaceReadService reads =
+      new NamespaceReadService(
+          node.state,
+          node.load.scans(),
           node.clock,
           node.context.printing(),
           new NamespaceWatch(node.log.store()::read, node.load.scans(), node.clock, node.ticker));
@@ -92,7 +101,7 @@ class TemplateDecodingTest {
 
   private Preview preview(Optional<NamespaceRule> rule) {
     return get(
-        later(() -> namespaces.preview(RequestContext.ofNode(), ORDERS, rule, false, null, null)));
+        later(() -> previews.preview(RequestContext.ofNode(), ORDERS, rule, false, null, null)));
   }
 
   private Reading.Value reading(String id) {
@@ -277,7 +286,7 @@ class TemplateDecodingTest {
 
   private LineStatus status() {
     Listed listed =
-        get(later(() -> namespaces.get(RequestContext.ofNode(), ORDERS, Consistency.LINEARIZABLE)));
+        get(later(() -> reads.get(RequestContext.ofNode(), ORDERS, Consistency.LINEARIZABLE)));
     return listed.line().orElseThrow();
   }
 }
