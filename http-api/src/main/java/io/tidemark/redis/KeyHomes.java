@@ -5,6 +5,7 @@ import io.tidemark.access.Principal;
 import io.tidemark.core.value.NamespaceName;
 import io.tidemark.core.value.TenantId;
 import io.tidemark.http.api.namespace.CounterHome;
+import io.tidemark.http.api.namespace.CounterStatus;
 import io.tidemark.node.NodeServices;
 import io.tidemark.node.namespace.Consistency;
 import io.tidemark.node.service.Caches;
@@ -29,6 +30,10 @@ final class KeyHomes {
   /** A local read, a lost race for the folded name, one for the hashed name, and the last read. */
   private static final int ATTEMPTS_MAX = 4;
 
+  /** Makes {@link #atHome} look again, so it never reaches a client. */
+  private static final Problem DISPLACED =
+      Problem.unavailable(Problem.Code.NO_QUORUM, "another spelling has taken the key's name");
+
   private final NodeServices node;
   private final Map<Cached, NamespaceName> plain = new ConcurrentHashMap<>();
 
@@ -49,8 +54,8 @@ final class KeyHomes {
   /** Handles a key that has a namespace. */
   interface IfStored<T> {
 
-    /** Returns the result, or null to look for the namespace again. */
-    @Nullable Result<T> apply(RedisKey key);
+    /** Returns the result. It must read the namespace with {@link KeyHomes#read}. */
+    Result<T> apply(RedisKey key);
   }
 
   /** Handles a key that has no namespace yet. */
@@ -117,7 +122,7 @@ final class KeyHomes {
               yield home.vacant() ? ifVacant.apply(placed, confirmed) : ifStored.apply(placed);
             }
           };
-      if (result != null) {
+      if (result != null && !isDisplaced(result)) {
         return result;
       }
     }
@@ -126,15 +131,21 @@ final class KeyHomes {
             Problem.Code.NO_QUORUM, "namespace %s was changed concurrently".formatted(key.name())));
   }
 
+  private static boolean isDisplaced(Result<?> result) {
+    return result instanceof Result.Failure<?>(Problem problem) && problem.equals(DISPLACED);
+  }
+
   /**
-   * Returns whether a namespace that exists is known to be the key's. Below the level of spellings,
-   * a missing one counts as stored, and another spelling may have created it since. Blocks.
+   * Reads the namespace at which {@link #atHome} has placed a key. Below the level of spellings, a
+   * missing one counts as stored, so another spelling may have created it since. The caller must
+   * then return the failure to {@code atHome}. Blocks.
    */
-  boolean isHome(Client client, RedisKey key, NamespaceName name) {
-    return client.login().counters().home(client, key, Consistency.LOCAL)
-            instanceof Result.Success<CounterHome>(CounterHome home)
-        && !home.vacant()
-        && home.name().equals(name.value());
+  Result<CounterStatus> read(Client client, RedisKey placed, Consistency consistency) {
+    Result<CounterStatus> read = client.login().counters().get(client, placed.name(), consistency);
+    return read instanceof Result.Success<CounterStatus>(CounterStatus counter)
+            && placed.isDisplacedBy(counter.spelling())
+        ? Result.failure(DISPLACED)
+        : read;
   }
 
   /** Returns why a caller lacks one of the permissions on a namespace, or null. */

@@ -7,6 +7,7 @@ import io.tidemark.core.value.NamespaceName;
 import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A Redis key and its namespace.
@@ -61,6 +62,11 @@ final class RedisKey {
   /** Returns the key's text, or nothing if its name has a hash whichever keys exist. */
   String spelling() {
     return !hashed || KeySpelling.isValid(text) ? text : "";
+  }
+
+  /** Returns whether this is the folded name, and the given spelling is another one. */
+  boolean isDisplacedBy(@Nullable String spelling) {
+    return !hashed && spelling != null && !spelling.equals(text);
   }
 
   /** Returns a short text that no other key has. */

@@ -173,22 +173,22 @@ final class Sequences {
                         client,
                         key,
                         permissions,
-                        stored -> find(client, stored.name(), consistency),
+                        stored -> find(client, stored, consistency),
                         (_, confirmed) -> confirmed ? Result.of(Optional.empty()) : null)),
         Result::failure);
   }
 
   private Result<Optional<CounterStatus>> find(
-      Client client, NamespaceName name, Consistency consistency) {
+      Client client, RedisKey key, Consistency consistency) {
     return withNamespace(
         client,
-        name,
+        key,
         consistency,
         counter -> Result.of(Optional.of(counter)),
         () ->
             consistency == Consistency.LINEARIZABLE
                 ? Result.of(Optional.empty())
-                : find(client, name, Consistency.LINEARIZABLE));
+                : find(client, key, Consistency.LINEARIZABLE));
   }
 
   /**
@@ -258,10 +258,10 @@ final class Sequences {
         counter ->
             create.ifAbsent() ? Result.of(new SetResult(false, counter)) : raise.from(counter);
     Function<Function<CounterStatus, Result<SetResult>>, Result<SetResult>> readBack =
-        then -> withNamespace(client, name, Consistency.LINEARIZABLE, then, () -> deletedNow(name));
+        then -> withNamespace(client, key, Consistency.LINEARIZABLE, then, () -> deletedNow(name));
     return withNamespace(
         client,
-        name,
+        key,
         Consistency.LINEARIZABLE,
         ifPresent,
         () -> {
@@ -408,8 +408,7 @@ final class Sequences {
             });
   }
 
-  /** Returns null if the namespace turns out not to be the key's. */
-  private @Nullable Result<IssuedIds> issueStored(
+  private Result<IssuedIds> issueStored(
       Client client,
       RedisKey key,
       RedisKey stored,
@@ -417,9 +416,6 @@ final class Sequences {
     Result<CounterStatus> prepared = prepare(client, stored);
     if (prepared instanceof Result.Failure<CounterStatus>(Problem problem)) {
       return Result.failure(problem);
-    }
-    if (!homes.isHome(client, key, stored.name())) {
-      return null;
     }
     CounterStatus counter = prepared.orThrow();
     Problem unfit = PlainRule.unfit(counter);
@@ -437,7 +433,7 @@ final class Sequences {
     NamespaceName name = key.name();
     return withNamespace(
         client,
-        name,
+        key,
         Consistency.LOCAL,
         Result::of,
         () -> {
@@ -446,7 +442,7 @@ final class Sequences {
             return Result.failure(problem);
           }
           return withNamespace(
-              client, name, Consistency.LINEARIZABLE, Result::of, () -> deletedNow(name));
+              client, key, Consistency.LINEARIZABLE, Result::of, () -> deletedNow(name));
         });
   }
 
@@ -532,11 +528,11 @@ final class Sequences {
   /** Reads a namespace and continues with {@code ifPresent} or {@code ifMissing}. Blocks. */
   private <T> Result<T> withNamespace(
       Client client,
-      NamespaceName name,
+      RedisKey key,
       Consistency consistency,
       Function<CounterStatus, Result<T>> ifPresent,
       Supplier<Result<T>> ifMissing) {
-    return switch (client.login().counters().get(client, name, consistency)) {
+    return switch (homes.read(client, key, consistency)) {
       case Result.Success<CounterStatus>(CounterStatus counter) -> ifPresent.apply(counter);
       case Result.Failure<CounterStatus>(Problem problem) ->
           problem.code() == Problem.Code.NAMESPACE_NOT_FOUND

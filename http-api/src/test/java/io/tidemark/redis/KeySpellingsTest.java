@@ -1,5 +1,6 @@
 package io.tidemark.redis;
 
+import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.tidemark.access.Grant;
@@ -12,11 +13,10 @@ import io.tidemark.core.namespace.KeySpelling;
 import io.tidemark.core.value.FeatureLevel;
 import io.tidemark.core.value.TenantId;
 import io.tidemark.http.ObservedNode;
-import io.tidemark.http.api.namespace.CounterHome;
 import io.tidemark.node.InMemoryNode;
 import io.tidemark.node.config.MasterKeyConfig;
 import io.tidemark.node.service.request.RequestContext;
-import io.tidemark.node.service.request.Result;
+import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -28,6 +28,8 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Each spelling of a new key is a counter, and no key ever moves to another counter. */
 final class KeySpellingsTest {
@@ -83,23 +85,40 @@ final class KeySpellingsTest {
     redis.expect("INCR a:B => :502\nINCR a:b => :22");
   }
 
-  @Test
-  void aProvisionalHomeIsGivenUpIfAnotherSpellingTookIt() {
-    redis.expect("INCR a:b => :1\nINCR a:b => :2");
-    // The first lookup gets the response from before the upgrade, when the name was free.
+  /** The upgrade ends, and another spelling takes the name, just after the given call. */
+  @ParameterizedTest
+  @CsvSource({
+    "home, INCR a:B => :1, 2",
+    "home, GET a:B => nil, 1",
+    "home, SETNX a:B 500 => :1, 501",
+    "home, SET a:B 500 => +OK, 501",
+    "get, INCR a:B => :1, 2",
+    "get, SETNX a:B 500 => :1, 501",
+    "get, SET a:B 500 => +OK, 501",
+  })
+  void aProvisionalHomeIsGivenUpIfAnotherSpellingTookIt(String call, String command, long next) {
+    node.reset(new InMemoryNode(FeatureLevel.KEY_SPELLINGS - 1, MasterKeyConfig.NONE));
     AtomicBoolean upgraded = new AtomicBoolean();
     Counters real = new MemberCounters(node);
+    InvocationHandler overtaken =
+        (_, method, arguments) -> {
+          Object result = method.invoke(real, arguments);
+          if (method.getName().equals(call) && !upgraded.getAndSet(true)) {
+            finishUpgrade();
+            allowSecondSpellings();
+            var client = (Counters.Client) arguments[0];
+            real.createNew(client, new RedisKey("a:b".getBytes(US_ASCII)), 21).orThrow();
+          }
+          return result;
+        };
     Counters late =
         (Counters)
             Proxy.newProxyInstance(
-                Counters.class.getClassLoader(),
-                new Class<?>[] {Counters.class},
-                (_, method, arguments) ->
-                    method.getName().equals("home") && !upgraded.getAndSet(true)
-                        ? Result.of(new CounterHome("a.b", false))
-                        : method.invoke(real, arguments));
+                Counters.class.getClassLoader(), new Class<?>[] {Counters.class}, overtaken);
+
     try (TestConnection other = new TestConnection(node, () -> 0, late)) {
-      other.expect("INCR a:B => :1\nINCR a:B => :2\nINCR a:b => :3");
+      other.expect(command);
+      other.expect("INCR a:B => :%d\nINCR a:b => :21".formatted(next));
     }
   }
 
@@ -142,10 +161,7 @@ final class KeySpellingsTest {
     node.reset(new InMemoryNode(FeatureLevel.KEY_SPELLINGS - 1, MasterKeyConfig.NONE));
     redis.expect("INCR old:A => :1\nINCR old:a => :2\nINCR gone:A => :1");
     node.delete("gone.a");
-    node.real()
-        .commit(
-            RequestContext.ofNode(),
-            new IncarnationCommand.FinishUpgrade(FeatureLevel.KEY_SPELLINGS));
+    finishUpgrade();
     redis.expect(
         """
         INCR OLD.a => :3
@@ -155,7 +171,7 @@ final class KeySpellingsTest {
         GET new:a => -ERR .*second spelling.*
         SETNX new:a 9 => -ERR .*second spelling.*
         """);
-    node.real().commit(RequestContext.ofNode(), new LimitCommand.SetLimits(0, 0, 0, true));
+    allowSecondSpellings();
     redis.expect("INCR new:a => :1\nINCR new:A => :2\nINCR Old:a => :4\nINCR GONE:a => :3");
   }
 
@@ -181,6 +197,17 @@ final class KeySpellingsTest {
         client.get();
       }
     }
+  }
+
+  private void finishUpgrade() {
+    node.real()
+        .commit(
+            RequestContext.ofNode(),
+            new IncarnationCommand.FinishUpgrade(FeatureLevel.KEY_SPELLINGS));
+  }
+
+  private void allowSecondSpellings() {
+    node.real().commit(RequestContext.ofNode(), new LimitCommand.SetLimits(0, 0, 0, true));
   }
 
   private void grant(String key, String pattern) {

@@ -22,6 +22,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param tenant the namespace's tenant
  * @param name the namespace
+ * @param spelling the Redis key that created it; null if it serves every spelling
  * @param kind the kind of ID
  * @param mode how a sequence is issued; null for other kinds
  * @param step the increment between a sequence's values; null for other kinds
@@ -38,6 +39,7 @@ import org.jspecify.annotations.Nullable;
 public record CounterStatus(
     String tenant,
     String name,
+    @Nullable String spelling,
     @Schema(oneOf = Kind.class) String kind,
     @Schema(oneOf = SequenceMode.class) @Nullable String mode,
     @LongAsString @Nullable Long step,
@@ -78,9 +80,11 @@ public record CounterStatus(
               && raise.end() == mark.getAsLong()
               && raise.reason().equals(GapRecord.REDIS_SET_REASON);
     }
+    String spelling = stored.pastUse().spelling();
     return new CounterStatus(
         stored.tenant().value(),
         stored.name().value(),
+        spelling.isEmpty() ? null : spelling,
         ApiNames.of(stored.rule().kind()),
         sequence == null ? null : ApiNames.of(sequence.mode()),
         sequence == null ? null : sequence.step(),
