@@ -115,6 +115,13 @@ public final class ImportCheck {
     if (invalid != null) {
       return new Verdict.Conflict("id", invalid, codeOf(number));
     }
+    // The register stores only the value, and would print another ID each time.
+    if (!namespace.isGapless()
+        && !namespace.sequenceAt(number.details().templateVersion()).isRepeatable()) {
+      return new Verdict.Conflict(
+          "id",
+          "has {rand} or {node}, so it can't have had a ref or a transaction; remove the row");
+    }
     if (row.ref().length() > IdempotentCommand.BindRef.REF_LENGTH_MAX) {
       return new Verdict.Conflict(
           "ref", "has more than %d characters".formatted(IdempotentCommand.BindRef.REF_LENGTH_MAX));

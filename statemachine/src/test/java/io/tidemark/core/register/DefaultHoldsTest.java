@@ -34,6 +34,7 @@ import io.tidemark.core.transaction.TransactionState;
 import io.tidemark.core.value.FeatureLevel;
 import io.tidemark.core.value.NamespaceName;
 import io.tidemark.core.value.RequestHash;
+import io.tidemark.period.Reset;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -43,6 +44,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What a restore with a bound holds by default, and how the holds end. */
 final class DefaultHoldsTest {
@@ -152,6 +154,18 @@ final class DefaultHoldsTest {
     cluster.refused(
         RejectionReason.WRONG_KIND, cluster.importing("orders", List.of(ORDERS.row(3, "x", ""))));
     cluster.refused(NAMESPACE_HELD, keptIds(PAYMENTS, "key"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"{seq}-{rand:4}", "{node}.{seq}"})
+  void anIdThatCannotBePrintedAgainIsNotImported(String template) {
+    cluster.restoreHoldingAllBut(100);
+    cluster.create(
+        "later", NamespaceRule.of(SequenceRule.DEFAULT.withTemplate(template, Reset.NONE, "UTC")));
+
+    cluster.refused(
+        RejectionReason.IMPORT_CONFLICT,
+        cluster.importing("later", List.of(LATER.row(2, "lost", ""))));
   }
 
   @Test
