@@ -47,6 +47,7 @@ final class Cluster implements AutoCloseable {
   final Ledger ledger = new Ledger();
   final TenantLedger tenants = new TenantLedger(this);
   final Chronology chronology = new Chronology();
+  final Spellings spellings = new Spellings();
   final Backups backups;
 
   private final Machine machine;

@@ -25,7 +25,10 @@ final class Coverage {
     UNDELETED,
     NAME_REUSED,
     RESTORED_WHILE_PURGING,
-    PURGED
+    PURGED,
+    NAMESPACE_UNDELETED,
+    SECOND_SPELLING_CREATED,
+    SECOND_SPELLING_REFUSED
   }
 
   private final Set<Milestone> milestones = ConcurrentHashMap.newKeySet();

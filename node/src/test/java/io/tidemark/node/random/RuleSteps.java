@@ -22,7 +22,7 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Steps that create, change and delete namespaces. */
+/** Steps that create, change, delete and undelete namespaces. */
 final class RuleSteps {
   private static final long MINUTE = 60_000;
   private static final long DAY = 86_400_000;
@@ -166,12 +166,45 @@ final class RuleSteps {
   }
 
   static Step delete(Dice dice) {
-    NamespaceKey key = dice.namespace();
+    return delete(dice.namespace());
+  }
+
+  static Step delete(NamespaceKey key) {
     return client ->
         client.send(
             key.tenant(),
             "delete " + key.name(),
             context -> client.node().namespaces.delete(context, key.name(), Precondition.none()));
+  }
+
+  static Step undelete(Dice dice) {
+    return undelete(dice.namespace());
+  }
+
+  static Step undelete(NamespaceKey key) {
+    return client ->
+        client
+            .send(
+                key.tenant(),
+                "undelete " + key.name(),
+                context -> client.node().namespaces.undelete(context, key.name()))
+            .ifPresent(change -> checkUndeleted(client, change));
+  }
+
+  /** Compares with what the change replaced, because another request may have overtaken it. */
+  private static void checkUndeleted(Client client, NamespaceService.Change change) {
+    NamespaceRecord before = change.effects().before().orElseThrow();
+    NamespaceRecord after = change.namespace();
+    if (after.deleted()
+        || after.number() != before.number()
+        || !after.rule().equals(before.rule())
+        || !after.pastUse().spelling().equals(before.pastUse().spelling())) {
+      throw new Violation(
+          "a namespace comes back as it was", "%s became %s".formatted(before, after));
+    }
+    if (before.deleted()) {
+      client.cluster().reached(Coverage.Milestone.NAMESPACE_UNDELETED);
+    }
   }
 
   private static Step put(

@@ -24,7 +24,8 @@ final class ScriptWriter {
           RuleSteps::putOtherKind,
           RuleSteps::changeRetention,
           RuleSteps::putAgain,
-          RuleSteps::delete);
+          RuleSteps::delete,
+          RuleSteps::undelete);
 
   /** Changes that only a rule that is not frozen accepts. */
   private static final List<Function<Dice, Step>> REWRITES =
@@ -155,7 +156,8 @@ final class ScriptWriter {
                   this::busy,
                   this::compensated,
                   this::restored,
-                  this::interrupted))
+                  this::interrupted,
+                  this::spelled))
           .run();
     }
     add(ISSUING, 3);
@@ -432,7 +434,38 @@ final class ScriptWriter {
       steps.add(AdminSteps.putTenant(dice));
     }
     add(RULES, dice.below(2));
-    steps.add(RuleSteps.putAgain(dice));
+    steps.add(dice.percent(50) ? RuleSteps.putAgain(dice) : RuleSteps.undelete(dice));
+    add(ISSUING, 1);
+  }
+
+  /**
+   * The spellings of a Redis key race for its name, and count on through deletions and restores.
+   */
+  private void spelled() {
+    RedisKeySteps key = new RedisKeySteps(dice);
+    List<Function<Dice, Step>> kinds =
+        List.of(
+            key::increment,
+            key::increment,
+            key::increment,
+            key::delete,
+            key::undelete,
+            _ -> key.putFolded());
+    if (dice.percent(30)) {
+      steps.add(NodeSteps.backup(dice));
+    }
+    for (int rounds = 2; rounds > 0; rounds--) {
+      for (int count = 1 + dice.below(3); count > 0; count--) {
+        Step step = dice.pick(kinds).apply(dice);
+        steps.add(dice.percent(40) ? new Step.Overtaken(step, dice.pick(kinds).apply(dice)) : step);
+      }
+      steps.add(key.incrementAll());
+      interruption();
+      if (dice.percent(40)) {
+        steps.add(Step.of(NodeSteps.upgrade(), RedisKeySteps.allowSecondSpellings()));
+      }
+    }
+    steps.add(key.incrementAll());
   }
 
   /** Other requests come between the steps of a transaction. */

@@ -56,6 +56,7 @@ import io.tidemark.node.namespace.NamespaceReadService;
 import io.tidemark.node.namespace.NamespaceService;
 import io.tidemark.node.namespace.NamespaceWatch;
 import io.tidemark.node.namespace.PreviewService;
+import io.tidemark.node.namespace.RedisKeyService;
 import io.tidemark.node.namespace.decode.DecodingService;
 import io.tidemark.node.namespace.mark.LeaderRanges;
 import io.tidemark.node.namespace.mark.MarkService;
@@ -101,6 +102,7 @@ final class ServedNode {
   final NamespaceService namespaces;
   final NamespaceReadService namespaceReads;
   final PreviewService previews;
+  final RedisKeyService redisKeys;
   final MarkService marks;
   final DecodingService decoding;
   final DocumentService documents;
@@ -183,6 +185,7 @@ final class ServedNode {
     namespaces = new NamespaceService(commands, peers, state, on.scans(), LIMITS, clock);
     namespaceReads = new NamespaceReadService(state, on.scans(), clock, printing, watch);
     previews = new PreviewService(state, on.scans(), clock, printing);
+    redisKeys = new RedisKeyService(commands, state, namespaceReads);
     marks =
         new MarkService(
             commands,
