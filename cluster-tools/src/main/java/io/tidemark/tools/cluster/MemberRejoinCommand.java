@@ -20,8 +20,8 @@ import picocli.CommandLine.Spec;
     description = {
       "Rejoin a node whose disk is lost or can't be trusted. The old member is removed,"
           + " and the node joins under the same name with an empty data directory.",
-      "The node must be stopped, or already started with --join. Safe to rerun: it"
-          + " resumes where it stopped."
+      "The node must be stopped, or already started with --join. If the command is interrupted"
+          + " after the removal, continue with the 'tidemark member add' that it prints."
     },
     footer = {"", "Example:", "  tidemark member rejoin n2 --yes"})
 final class MemberRejoinCommand implements Callable<Integer> {
