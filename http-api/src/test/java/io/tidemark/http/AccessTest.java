@@ -166,6 +166,20 @@ final class AccessTest extends SharedServer {
   }
 
   @Test
+  void theCounterOfASeriesNeedsThePermissionToRead() throws Exception {
+    createNamespace(
+        "a", "{\"kind\":\"sequence\",\"mode\":\"gapless\",\"template\":\"{series}-{seq}\"}");
+    server.node.keys.create("app", TenantId.DEFAULT, grants(Role.ISSUER));
+    server.node.keys.create("reader", TenantId.DEFAULT, grants(Role.READER, "a"));
+    String path = "/v1/namespaces/a/counter";
+
+    assertTrue(ok(send("GET", path, "app", "")).required("high_water_mark").isNull());
+    assertProblem(send("GET", path + "?series=A", "app", ""), 403, "not_allowed");
+    assertEquals(
+        "1", ok(send("GET", path + "?series=A", "reader", "")).path("high_water_mark").asString());
+  }
+
+  @Test
   void aSpellingNeedsPermissionOnItsFoldedName() throws Exception {
     server.node.keys.create("app", TenantId.DEFAULT, grants(Role.COUNTER, "chat.*"));
     server.node.keys.create("admin", TenantId.DEFAULT, grants(Role.ADMIN, "chat.*"));

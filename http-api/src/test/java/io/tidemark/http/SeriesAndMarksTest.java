@@ -131,6 +131,63 @@ final class SeriesAndMarksTest extends RegisterServer {
     assertEquals(List.of(), paged("periods", "", "period"));
   }
 
+  private static String counter(String query) throws Exception {
+    return fields(ok(server.get(PATH + "/counter?" + query)), "series period high_water_mark next");
+  }
+
+  @Test
+  void theCounterOfOneSeriesIsRead() throws Exception {
+    createNamespace(
+        "a",
+        json("{'kind':'sequence','mode':'monotonic','template':'{series}-{seq}','start':'5'}"));
+    ok(generate("a", "series=A&count=3"));
+    continueAfter("B-40");
+
+    assertEquals("A null 8 8", counter("series=A"));
+    assertEquals("B null 41 41", counter("series=B"));
+    assertEquals("unused null 5 5", counter("series=unused"));
+    assertEquals("A null 8 null", counter("series=A&consistency=local"));
+    assertEquals("null null null null", counter("series="));
+    assertEquals("A-8", id(generate("a", "series=A")));
+  }
+
+  @Test
+  void theCounterOfASeriesIsThatOfTheCurrentPeriod() throws Exception {
+    gapless("a", "{series}-{date:yyyy}-{seq:4}", YEARLY, "'late':'400d'");
+    continueAfter("A-2025-0700");
+    assertEquals("A 2026 1 null", counter("series=A"));
+
+    continueAfter("A-2026-0030");
+    assertEquals("A 2026 31 null", counter("series=A"));
+  }
+
+  @Test
+  void everySeriesOfASharedCounterHasItsMark() throws Exception {
+    gapless("a", "{series}-{seq:4}", "'series_counter':'shared'", "'allowed_series':['A','B']");
+    ok(generate("a", "series=A&ref=a"));
+
+    assertEquals("B null 2 null", counter("series=B"));
+    assertProblem(server.get(PATH + "/counter?series=C"), 422, "series_invalid");
+  }
+
+  @Test
+  void aCounterIsRefusedForASeriesThatItCannotHave() throws Exception {
+    gapless("a", "{series}-{seq:4}");
+    ok(generate("a", "series=old&ref=a"));
+    ok(patch("{'allowed_series':['A']}"));
+    createNamespace("plain", GAPLESS);
+
+    assertEquals("old null 2 null", counter("series=old"));
+    for (String path :
+        List.of(
+            "a/counter?series=B",
+            "a/counter?series=A%20B",
+            "plain/counter?series=A",
+            "default/counter?series=A")) {
+      assertProblem(server.get("/v1/namespaces/" + path), 422, "series_invalid");
+    }
+  }
+
   private static List<String> paged(String list, String filter, String names) throws Exception {
     List<String> items = new ArrayList<>();
     String token = "";

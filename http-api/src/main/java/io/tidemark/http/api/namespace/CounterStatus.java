@@ -13,12 +13,14 @@ import io.tidemark.http.json.LongAsString;
 import io.tidemark.node.ServiceSet;
 import io.tidemark.node.namespace.Consistency;
 import io.tidemark.node.namespace.NamespaceReadService.Listed;
+import io.tidemark.node.register.line.LineService.SeriesMark;
 import io.tidemark.node.service.request.RequestContext;
+import io.tidemark.period.Period;
 import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the Redis port needs to know to use a namespace as a counter.
+ * Where a counter stands, and what the Redis port needs to know to use it.
  *
  * @param tenant the namespace's tenant
  * @param name the namespace
@@ -28,13 +30,17 @@ import org.jspecify.annotations.Nullable;
  * @param step the increment between a sequence's values; null for other kinds
  * @param templated whether a template formats the values
  * @param frozen whether the settings that could cause duplicates have become immutable
+ * @param series the series that was requested, if any
+ * @param period the current period, to which that series' mark belongs; null without a series, or
+ *     if it never resets
  * @param highWaterMark the first value that was never reserved; null unless the namespace can serve
- *     as a Redis key
+ *     as a Redis key, or a series was requested
  * @param next the value that a monotonic sequence would issue next. The mark of a busy one is
  *     higher. Null without a mark, in other modes, and for a local read
- * @param raisedBySet whether a Redis SET raised the mark to where it is; null for a local read
+ * @param raisedBySet whether a Redis SET raised the mark to where it is; null for a series, and for
+ *     a local read
  * @param floor the start, or the mark after the last raise. A node that has applied that raise
- *     holds no lower value. Null without a mark, and for a local read
+ *     holds no lower value. Null without a mark, for a series, and for a local read
  */
 public record CounterStatus(
     String tenant,
@@ -45,6 +51,8 @@ public record CounterStatus(
     @LongAsString @Nullable Long step,
     Boolean templated,
     Boolean frozen,
+    @Nullable String series,
+    @Nullable String period,
     @LongAsString @Nullable Long highWaterMark,
     @LongAsString @Nullable Long next,
     @Nullable Boolean raisedBySet,
@@ -54,6 +62,40 @@ public record CounterStatus(
   public static CounterStatus read(
       ServiceSet services, RequestContext context, NamespaceName name, Consistency consistency) {
     return of(services, services.namespaceReads().get(context, name, consistency), consistency);
+  }
+
+  /** Reads the counter of a series. The caller must have the permission to read. Blocks. */
+  public static CounterStatus readSeries(
+      ServiceSet services,
+      RequestContext context,
+      NamespaceName name,
+      String series,
+      Consistency consistency) {
+    Listed listed = services.namespaceReads().get(context, name, consistency);
+    SeriesMark mark = services.lines().mark(listed.namespace(), series);
+    return of(services, listed, consistency).withSeries(series, mark, consistency);
+  }
+
+  private CounterStatus withSeries(String requested, SeriesMark mark, Consistency consistency) {
+    // The leader reserves nothing in advance for a series, so the mark is the next value.
+    boolean exact =
+        consistency == Consistency.LINEARIZABLE && ApiNames.of(SequenceMode.MONOTONIC).equals(mode);
+    Period current = mark.period();
+    return new CounterStatus(
+        tenant,
+        name,
+        spelling,
+        kind,
+        mode,
+        step,
+        templated,
+        frozen,
+        requested,
+        current == null ? null : current.label(),
+        mark.highWaterMark(),
+        exact ? mark.highWaterMark() : null,
+        /* raisedBySet= */ null,
+        /* floor= */ null);
   }
 
   /** Completes what was read of a namespace. Blocks, unless the read was local. */
@@ -90,6 +132,8 @@ public record CounterStatus(
         sequence == null ? null : sequence.step(),
         sequence != null && sequence.template() != null,
         stored.isFrozen(),
+        /* series= */ null,
+        /* period= */ null,
         mark.isPresent() ? mark.getAsLong() : null,
         next,
         local ? null : raisedBySet,

@@ -59,17 +59,29 @@ final class MarksResource {
     this.services = services;
   }
 
-  /** Get a namespace's counter. Issuer nodes call this for their Redis port. */
+  /**
+   * Get a namespace's counter. Issuer nodes call this for their Redis port.
+   *
+   * @param series read the counter that this series uses in the current period. Needs the
+   *     permission {@code read}
+   */
   @Get("/{name}/counter")
   @Cost(Cost.Size.SMALL)
   @RequiresPermission(value = Permission.READ, or = Permission.ISSUE)
-  @Errors(Code.NAMESPACE_NOT_FOUND)
+  @Errors({Code.NAMESPACE_NOT_FOUND, Code.SERIES_INVALID})
   CounterStatus getCounter(
       Exchange exchange,
       @PathVariable String name,
+      @QueryValue @Nullable String series,
       @QueryValue(defaultValue = "linearizable") Consistency consistency) {
-    return CounterStatus.read(
-        services.open(), exchange.context(), Requests.namespace(name), consistency);
+    NamespaceName namespace = Requests.namespace(name);
+    if (series == null || series.isEmpty()) {
+      return CounterStatus.read(services.open(), exchange.context(), namespace, consistency);
+    }
+    // A key that may only issue must not learn what a template hides.
+    services.require(exchange, Permission.READ, namespace);
+    return CounterStatus.readSeries(
+        services.open(), exchange.context(), namespace, series, consistency);
   }
 
   /**

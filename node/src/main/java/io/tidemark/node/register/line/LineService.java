@@ -1,5 +1,7 @@
 package io.tidemark.node.register.line;
 
+import io.tidemark.core.command.Outcome.Rejected;
+import io.tidemark.core.line.DetailRules;
 import io.tidemark.core.line.LineKey;
 import io.tidemark.core.line.LineRecord;
 import io.tidemark.core.line.Lines;
@@ -10,6 +12,7 @@ import io.tidemark.core.value.NamespaceName;
 import io.tidemark.core.value.PeriodLabel;
 import io.tidemark.node.issue.StoredNamespaces;
 import io.tidemark.node.issue.period.PeriodCalendar;
+import io.tidemark.node.issue.period.PeriodSpan;
 import io.tidemark.node.issue.support.SequencePrinting;
 import io.tidemark.node.log.ClusterState;
 import io.tidemark.node.namespace.mark.LineEnds;
@@ -29,7 +32,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** Lists the series and the periods that a namespace has used, after a linearizable read. */
+/** Reads the series and the periods of a namespace. Its lists are linearizable. */
 public final class LineService {
 
   /** The maximum page size. */
@@ -64,6 +67,41 @@ public final class LineService {
    * @param current whether it contains the present
    */
   public record UsedPeriod(Period period, boolean current) {}
+
+  /**
+   * The counter that a series uses now.
+   *
+   * @param period null if the namespace never resets
+   */
+  public record SeriesMark(@Nullable Period period, long highWaterMark) {}
+
+  /**
+   * Returns the mark of a series in the current period, or the first value if it has issued nothing
+   * in it. The read is local, so it is as fresh as that of the namespace.
+   */
+  public SeriesMark mark(NamespaceRecord namespace, String series) {
+    Selections.requireSeries(namespace, series);
+    PeriodCalendar calendar =
+        PeriodCalendar.require(namespace.name(), namespace.sequenceAt(namespace.templateVersion()));
+    return state.readLocal(view -> {
+      PeriodSpan span = calendar.at(view.cluster().replicatedTimeMillis());
+      LineKey key = Lines.key(view, namespace, series, span.label());
+      LineRecord line = key == null ? null : view.table(LineRecord.TABLE).get(key);
+      // A series that is no longer allowed keeps its own counter.
+      Rejected restricted =
+          key != null && Lines.areBySeries(namespace)
+              ? null
+              : DetailRules.restrictedSeries(namespace, series, view.cluster().epoch());
+      if (restricted != null) {
+        throw ProblemException.of(restricted);
+      }
+      return new SeriesMark(
+          span.period(),
+          line == null
+              ? Lines.firstValue(view, namespace, span.label(), span.proposed())
+              : line.highWaterMark());
+    });
+  }
 
   /** Returns a page of series, which is empty if the IDs have none. */
   public Page<UsedSeries> series(
