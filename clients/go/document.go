@@ -42,6 +42,8 @@ type Document struct {
 type Correction struct {
 	ID        string `json:"id"`
 	Namespace string `json:"namespace"`
+	// State says whether the correction itself was cancelled. Nodes up to 1.3.0 leave it empty.
+	State DocumentState `json:"state"`
 }
 
 // A DocumentFilter selects documents. The zero value selects all, in the order of issue.

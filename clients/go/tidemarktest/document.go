@@ -22,7 +22,8 @@ func (f *Fake) register(item tidemark.Reservation, id string) *tidemark.Document
 	if item.Corrects != "" {
 		doc.Corrects, doc.CorrectsNamespace = item.Corrects, cmp.Or(item.CorrectsNamespace, item.Namespace)
 		original, _ := f.documentByID(doc.CorrectsNamespace, doc.Corrects)
-		original.Corrections = append(original.Corrections, tidemark.Correction{ID: id, Namespace: item.Namespace})
+		correction := tidemark.Correction{ID: id, Namespace: item.Namespace, State: doc.State}
+		original.Corrections = append(original.Corrections, correction)
 	}
 	f.registers[item.Namespace] = append(f.registers[item.Namespace], doc)
 	return doc
@@ -62,17 +63,25 @@ func (f *Fake) cancelDocument(r *http.Request, req documentRequest) (*tidemark.D
 	}
 	switch tx := f.transactions[doc.Transaction]; {
 	case tx == nil:
-		markCancelled(doc, req.Reason)
+		f.markCancelled(doc, req.Reason)
 	case len(tx.documents) == 1:
-		tx.cancel(req.Reason)
+		f.cancel(tx, req.Reason)
 	default:
 		return nil, refuse(409, tidemark.CodePartOfTransaction, "cancel transaction %s instead", tx.ID)
 	}
 	return doc, nil
 }
 
-func markCancelled(doc *tidemark.Document, reason string) {
+func (f *Fake) markCancelled(doc *tidemark.Document, reason string) {
 	doc.State, doc.Reason, doc.CancelledAt = tidemark.DocumentCancelled, reason, time.Now().UTC()
+	if doc.Corrects == "" {
+		return
+	}
+	original, _ := f.documentByID(doc.CorrectsNamespace, doc.Corrects)
+	for i, correction := range original.Corrections {
+		correcting, _ := f.documentByID(correction.Namespace, correction.ID)
+		original.Corrections[i].State = correcting.State
+	}
 }
 
 // listDocuments returns a single page, because the client doesn't expose pages.

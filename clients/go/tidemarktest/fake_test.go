@@ -59,6 +59,20 @@ func TestCancellingTheOnlyDocumentCancelsItsTransaction(t *testing.T) {
 	wantEqual(t, must(client.Begin(ctx, req)).State, tidemark.TransactionCancelled)
 }
 
+func TestACancelledCorrectionIsMarkedAtItsOriginal(t *testing.T) {
+	ctx, client := t.Context(), NewFake().Client()
+	must(client.GenerateFor(ctx, "invoices", "order"))
+	for _, namespace := range []string{"credits", "refunds"} {
+		req := tidemark.GenerateRequest{Namespace: namespace, Ref: "a", Corrects: "1", CorrectsNamespace: "invoices"}
+		must(client.GenerateWith(ctx, req))
+	}
+	must(client.CancelDocument(ctx, "refunds", "a", ""))
+	wantEqual(t, must(client.CancelDocument(ctx, "invoices", "order", "")).Corrections, []tidemark.Correction{
+		{ID: "1", Namespace: "credits", State: tidemark.DocumentIssued},
+		{ID: "1", Namespace: "refunds", State: tidemark.DocumentCancelled},
+	})
+}
+
 func TestAnExpiredAttemptIsCompensatedAndLockedOut(t *testing.T) {
 	fake := NewFake()
 	ctx, client := t.Context(), fake.Client()

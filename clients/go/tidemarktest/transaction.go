@@ -65,10 +65,10 @@ func (tx *transaction) abort(state tidemark.TransactionState, reason string) {
 	}
 }
 
-func (tx *transaction) cancel(reason string) {
+func (f *Fake) cancel(tx *transaction, reason string) {
 	tx.State, tx.Reason = tidemark.TransactionCancelled, reason
 	for _, doc := range tx.documents {
-		markCancelled(doc, reason)
+		f.markCancelled(doc, reason)
 	}
 }
 
@@ -200,7 +200,7 @@ func (f *Fake) cancelTransaction(r *http.Request, req attemptRequest) (*transact
 		return nil, failure
 	}
 	if tx.State == tidemark.TransactionCommitted {
-		tx.cancel(req.Reason)
+		f.cancel(tx, req.Reason)
 	}
 	return tx, tx.require(tidemark.TransactionCancelled)
 }

@@ -36,8 +36,8 @@ export interface Document {
   cancelledBy: string | null;
   corrects: string | null;
   correctsNamespace: string | null;
-  /** The documents that correct this one. */
-  corrections: { id: string; namespace: string }[];
+  /** The documents that correct this one, even cancelled ones. Nodes up to 1.3.0 omit `state`. */
+  corrections: { id: string; namespace: string; state?: DocumentState }[];
 }
 
 export interface ListOptions extends CallOptions {

@@ -19,6 +19,19 @@ test("each namespace counts, and a key repeats its IDs", async () => {
   assert.match(await client.generate("default"), /^[\da-f-]{36}$/);
 });
 
+test("a cancelled correction is marked at its original", async () => {
+  const client = new FakeClient();
+  await client.generateFor("invoices", "order");
+  for (const namespace of ["credits", "refunds"]) {
+    await client.generateFor(namespace, "a", { corrects: "1", correctsNamespace: "invoices" });
+  }
+  await client.documents("refunds").cancel("a");
+  assert.deepEqual((await client.documents("invoices").find("order"))?.corrections, [
+    { id: "1", namespace: "credits", state: "issued" },
+    { id: "1", namespace: "refunds", state: "cancelled" },
+  ]);
+});
+
 test("documents are found, corrected, cancelled and listed", async () => {
   const client = new FakeClient();
   const invoices = client.documents("invoices");

@@ -53,7 +53,8 @@ export class FakeRegister {
       cancelledBy: null,
       corrections: [],
     }));
-    this.#corrected(item)?.corrections.push(...ids.map((id) => ({ id, namespace })));
+    const corrections = documents.map(({ id, state }) => ({ id, namespace, state }));
+    this.#corrected(item)?.corrections.push(...corrections);
     this.#namespace(namespace).documents.push(...documents);
     return documents;
   }
@@ -72,7 +73,13 @@ export class FakeRegister {
 
   cancel(document: Document, reason: string | null = null): Document {
     if (document.state === "cancelled") return document;
-    return Object.assign(document, { state: "cancelled", reason, cancelledAt: timestamp() });
+    Object.assign(document, { state: "cancelled", reason, cancelledAt: timestamp() });
+    if (document.corrects && document.correctsNamespace) {
+      for (const each of this.byId(document.correctsNamespace, document.corrects).corrections) {
+        each.state = this.byId(each.namespace, each.id).state;
+      }
+    }
+    return document;
   }
 
   /** Returns one page with all documents that match. */
