@@ -18,7 +18,8 @@ many_keys() {
     fact keys "$many" "seeded a second, one pipeline" "$rate"
     rate=$(pipe_keys $redis_port SET 0)
     fact keys "$many" "seeded a second, Redis" "$rate"
-    take_hundred "$node_port"
+    rate=$(pipe_keys "$node_port" INCRBY 100)
+    fact keys "$many" "INCRBY 100 a second, one pipeline" "$rate"
     from=$many
 
     seconds=$warm_up random_incr "$node_port" >/dev/null
@@ -44,24 +45,14 @@ many_keys() {
 }
 
 # Sends a command for each new key, named as redis-benchmark does, and prints how many ran a second.
-pipe_keys() { # port, command, argument, which key of how many to send
+pipe_keys() { # port, command, argument
   local begun
   begun=$(now_ms)
-  awk -v from=$((from + ${4:-0})) -v to="$many" -v step="${5:-1}" -v verb="$2" -v argument="$3" \
-    'BEGIN { for (i = from; i < to; i += step) printf "%s conv:%012d %s\r\n", verb, i, argument }' |
-    redis-cli -p "$1" --pipe --pipe-timeout 0 >"$work/pipe${4:-}.log" 2>&1 ||
-    die "$2 failed: $(tail -n 3 "$work/pipe${4:-}.log")"
+  awk -v from="$from" -v to="$many" -v verb="$2" -v argument="$3" \
+    'BEGIN { for (i = from; i < to; i++) printf "%s conv:%012d %s\r\n", verb, i, argument }' |
+    redis-cli -p "$1" --pipe --pipe-timeout 0 >"$work/pipe.log" 2>&1 ||
+    die "$2 failed: $(tail -n 3 "$work/pipe.log")"
   printf '%d\n' $(((many - from) * 1000 / ($(now_ms) - begun + 1)))
-}
-
-# Takes 100 numbers of each new key. A connection runs one INCRBY at a time, so this uses many.
-take_hundred() { # port
-  local i each=() pid
-  for ((i = 0; i < 128; i++)); do
-    pipe_keys "$1" INCRBY 100 $i 128 >/dev/null &
-    each+=($!)
-  done
-  for pid in "${each[@]}"; do wait "$pid"; done
 }
 
 incr_facts() { # end of the figures' names, port

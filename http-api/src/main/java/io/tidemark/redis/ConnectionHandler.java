@@ -13,9 +13,7 @@ import io.tidemark.http.capacity.BatchTurns;
 import io.tidemark.http.capacity.ClientConnection;
 import io.tidemark.http.edge.AccessLog;
 import java.io.IOException;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -27,8 +25,8 @@ import org.slf4j.LoggerFactory;
  *
  * <ol>
  *   <li>Commands run one at a time, as in Redis. Consecutive {@code INCR} commands for the same key
- *       are batched into one request, and consecutive {@code SET} commands for different keys run
- *       together.
+ *       are batched into one request, and consecutive {@code SET} commands or increments for
+ *       different keys wait together.
  *   <li>Nothing blocks. Reading pauses while input queues behind a waiting command, or the client
  *       is not reading.
  *   <li>A large {@code INCRBY} may have to wait for its {@linkplain BatchTurns turn}.
@@ -59,6 +57,10 @@ final class ConnectionHandler extends ChannelInboundHandlerAdapter {
 
   private @Nullable ByteBuf responses;
   private @Nullable IncrementBatch increase;
+
+  /** The responses to commands that were started early. They follow the current command's. */
+  private @Nullable CompletionStage<Consumer<RespWriter>> following;
+
   private @Nullable ClientConnection connection;
   private @Nullable BatchTurns turns;
   private BatchTurns.@Nullable Ticket ticket;
@@ -212,6 +214,9 @@ final class ConnectionHandler extends ChannelInboundHandlerAdapter {
       IncrementBatch batch = increase;
       if (batch != null && batch.commands() > 0) {
         increment(context, batch);
+      } else if (following != null) {
+        await(context, following);
+        following = null;
       } else if (!takeCommand(context)) {
         break;
       }
@@ -225,6 +230,9 @@ final class ConnectionHandler extends ChannelInboundHandlerAdapter {
   private void increment(ChannelHandlerContext context, IncrementBatch batch) {
     if (turns == null || turns.mayRun(batch.by())) {
       await(context, increaseCommands.handle(session, batch, out(context)));
+      if (waiting) {
+        startFollowing(batch.name(), Lookahead.SMALL_INCREMENTS);
+      }
       return;
     }
     waiting = true;
@@ -232,6 +240,18 @@ final class ConnectionHandler extends ChannelInboundHandlerAdapter {
         turns.await(
             session.context().caller(),
             inTime -> resume(context, out -> incrementInTurn(context, batch, inTime, out)));
+  }
+
+  /**
+   * Starts the commands for other keys that directly follow a waiting one, so that they share its
+   * wait.
+   */
+  private void startFollowing(NamespaceName running, Lookahead kind) {
+    ByteBuf in = received;
+    if (in != null && in.isReadable() && following == null) {
+      List<RedisKeyRequest> requests = kind.take(in, running, keyCommands.togetherMax() - 1);
+      following = requests.isEmpty() ? null : keyCommands.handleTogether(session, requests);
+    }
   }
 
   private void incrementInTurn(
@@ -322,7 +342,8 @@ final class ConnectionHandler extends ChannelInboundHandlerAdapter {
         int commands = verb == Verb.INCR ? 1 + skipSame(in, begin) : 1;
         increase = new IncrementBatch(request.key(), request.count(), commands);
       } else if (request.action() instanceof RedisKeyRequest.Create) {
-        await(context, keyCommands.handleTogether(session, withFollowingSets(request, in)));
+        await(context, keyCommands.handle(session, request));
+        startFollowing(request.name(), Lookahead.SETS);
       } else {
         await(context, keyCommands.handle(session, request));
       }
@@ -331,37 +352,6 @@ final class ConnectionHandler extends ChannelInboundHandlerAdapter {
         transactions.discard();
       }
       await(context, connectionCommands.handle(session, verb, command, out(context)));
-    }
-  }
-
-  /** Takes the {@code SET} commands for other keys that directly follow one. */
-  private List<RedisKeyRequest> withFollowingSets(RedisKeyRequest first, ByteBuf in) {
-    // By folded name, so that the first spelling in a pipeline gets that name.
-    Map<NamespaceName, RedisKeyRequest> sets = new LinkedHashMap<>();
-    sets.put(first.name(), first);
-    int most = in.isReadable() ? keyCommands.togetherMax() : 1;
-    CommandReader ahead = new CommandReader();
-    while (sets.size() < most) {
-      int begin = in.readerIndex();
-      RedisKeyRequest next = readSet(ahead, in);
-      if (next == null || sets.putIfAbsent(next.name(), next) != null) {
-        in.readerIndex(begin);
-        break;
-      }
-    }
-    return List.copyOf(sets.values());
-  }
-
-  /** Returns the next command if it is a complete and valid {@code SET}, or else null. */
-  private static @Nullable RedisKeyRequest readSet(CommandReader reader, ByteBuf in) {
-    try {
-      RedisCommand command = reader.read(in);
-      Verb verb = command == null ? null : Verb.named(command.name());
-      return command != null && verb != null && verb.isSet() && verb.takes(command.size())
-          ? RedisKeyRequest.parse(verb, command)
-          : null;
-    } catch (MalformedCommandException | RefusedCommandException e) {
-      return null; // It is read again, and refused in its turn.
     }
   }
 

@@ -52,7 +52,7 @@ final class ConnectionHandlerTest {
 
   @AutoClose private final ObservedNode node = new ObservedNode();
   private final WaitingRequests waiting =
-      new WaitingRequests(new LoadControl(NodeLimits.DEFAULT, System::nanoTime), 8, 0, 0);
+      new WaitingRequests(new LoadControl(NodeLimits.DEFAULT, System::nanoTime), 32, 0, 0);
   private final SimpleMeterRegistry registry = new SimpleMeterRegistry();
   private final CommandLog journal = new CommandLog(registry, System::nanoTime, () -> 1);
   private final Sequences sequences = new Sequences(node, waiting);
@@ -172,6 +172,32 @@ final class ConnectionHandlerTest {
         "GET a",
         "INCRBY a 10");
     assertTrue(channel.config().isAutoRead());
+  }
+
+  @Test
+  void incrementsOfDifferentKeysWaitTogetherAndAreAnsweredInOrder() {
+    assertResponses("+OK\r\n+OK\r\n", "SET b 20", "SET c 30");
+    String commands = "INCR a\r\nINCR a\r\nINCRBY b 5\r\nINCR c\r\nINCR b\r\nGET c\r\nINCR a\r\n";
+
+    // This runs none of the channel's tasks, so no response can release the next command.
+    channel
+        .pipeline()
+        .context(flushes)
+        .fireChannelRead(Unpooled.copiedBuffer(commands, StandardCharsets.US_ASCII));
+    Awaitility.await().until(() -> node.issued.size() == 3);
+
+    assertComes(":1\r\n:2\r\n:25\r\n:31\r\n:26\r\n$2\r\n31\r\n:3\r\n");
+  }
+
+  @Test
+  void anIncrementThatIsTriedAgainStillPrecedesTheFollowingResponses() {
+    node.put("n", FROM_MEMORY);
+    node.put("other", FROM_MEMORY);
+    assertResponses(":1\r\n:1\r\n", "INCR n", "INCR other");
+    node.gaps.add(1);
+
+    // 2, 4 and 5 are burned.
+    assertResponses(":8\r\n:2\r\n", "INCRBY n 3", "INCR other");
   }
 
   @Test
