@@ -176,8 +176,13 @@ final class MarkSteps {
                       .node()
                       .imports
                       .importDocuments(context, key.name(), List.of(row), false, mode))
-          .filter(_ -> !given.isEmpty())
-          .ifPresent(_ -> client.ledger().named(client.cluster().issuing(key), claim.id(), given));
+          .ifPresent(result -> {
+            // The early number of an undecided transaction becomes a new document.
+            client.cluster().tenants.bill(key.tenant(), 0, result.imported(), 0);
+            if (!given.isEmpty()) {
+              client.ledger().named(client.cluster().issuing(key), claim.id(), given);
+            }
+          });
     };
   }
 
