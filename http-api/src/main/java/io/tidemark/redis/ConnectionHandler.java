@@ -210,7 +210,7 @@ final class ConnectionHandler extends ChannelInboundHandlerAdapter {
   }
 
   private void processCommands(ChannelHandlerContext context) {
-    while (!waiting && !ended && !session.isClosing() && context.channel().isWritable()) {
+    while (!waiting && !ended && !isFinished() && context.channel().isWritable()) {
       IncrementBatch batch = increase;
       if (batch != null && batch.commands() > 0) {
         increment(context, batch);
@@ -264,13 +264,18 @@ final class ConnectionHandler extends ChannelInboundHandlerAdapter {
     }
   }
 
+  /** Returns whether the connection is closing, and every command that was started is answered. */
+  private boolean isFinished() {
+    return session.isClosing() && !waiting && following == null;
+  }
+
   private void send(ChannelHandlerContext context) {
     ByteBuf written = responses;
     if (written == null || !written.isReadable()) {
       return;
     }
     responses = null;
-    if (session.isClosing()) {
+    if (isFinished()) {
       ended = true;
       var _ = context.writeAndFlush(written).addListener(ChannelFutureListener.CLOSE);
     } else {

@@ -108,6 +108,7 @@ final class RedisKeyCommands {
   /** One run. Its steps may use different threads, but never overlap. */
   private final class Execution {
     private final Session session;
+    private final Verb verb;
     private final List<RedisKeyRequest> requests;
     private final RedisKeyRequest.Action first;
     private final NamespaceName name;
@@ -129,6 +130,7 @@ final class RedisKeyCommands {
 
     Execution(Session session, Verb verb, List<RedisKeyRequest> requests) {
       this.session = session;
+      this.verb = verb;
       this.requests = requests;
       this.first = requests.getFirst().action();
       this.name = requests.getFirst().name();
@@ -242,7 +244,11 @@ final class RedisKeyCommands {
       } else if (problem != null) {
         error = commandLog.refused(entry, session, requests.size(), problem);
       } else {
-        commandLog.succeeded(entry, session, requests.size());
+        if (verb == Verb.INCR || verb == Verb.INCRBY) {
+          commandLog.issued(entry, 1);
+        } else {
+          commandLog.succeeded(entry, session, requests.size());
+        }
         return this::write;
       }
       return (request, out) -> {

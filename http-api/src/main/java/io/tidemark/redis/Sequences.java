@@ -112,9 +112,10 @@ final class Sequences {
     return waiting.batchTurns(loop);
   }
 
-  /** See {@link WaitingRequests#sparePlaces}. */
+  /** Returns the spare places for commands, which wait either on a thread or for a reservation. */
   int sparePlaces() {
-    return waiting.sparePlaces(WaitingRequests.Kind.BLOCKING);
+    return Math.min(
+        waiting.sparePlaces(WaitingRequests.Kind.BLOCKING), node.load().ids().shares().spare());
   }
 
   private Claim claim(Login login) {

@@ -28,6 +28,7 @@ import io.tidemark.http.problem.ServerLimits;
 import io.tidemark.node.config.NodeLimits;
 import io.tidemark.node.service.request.LoadControl;
 import io.tidemark.node.service.request.Problem;
+import io.tidemark.node.service.request.Shares;
 import io.tidemark.period.Reset;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -194,10 +195,12 @@ final class ConnectionHandlerTest {
     node.put("n", FROM_MEMORY);
     node.put("other", FROM_MEMORY);
     assertResponses(":1\r\n:1\r\n", "INCR n", "INCR other");
+    // This caches both keys, so that their requests reach the node in order.
+    assertResponses(":2\r\n:2\r\n", "INCR n", "INCR other");
     node.gaps.add(1);
 
-    // 2, 4 and 5 are burned.
-    assertResponses(":8\r\n:2\r\n", "INCRBY n 3", "INCR other");
+    // 3, 5 and 6 are burned.
+    assertResponses(":9\r\n:3\r\n", "INCRBY n 3", "INCR other");
   }
 
   @Test
@@ -420,6 +423,23 @@ final class ConnectionHandlerTest {
     assertResponses("-TRYAGAIN no_quorum: it is alone\r\n", "INCR n", "GET n");
 
     assertFalse(channel.isActive());
+  }
+
+  @Test
+  void commandsThatWereStartedTogetherAreAnsweredBeforeTheConnectionCloses() {
+    node.problem = Problem.unavailable(Problem.Code.NO_QUORUM, "alone");
+
+    assertResponses(
+        "-TRYAGAIN no_quorum: alone\r\n".repeat(3), "SET a 1", "SET b 2", "SET c 3", "PING");
+
+    assertFalse(channel.isActive());
+  }
+
+  @Test
+  void aPipelineTakesOnlySparePlacesAmongTheRequestsThatWaitForIds() {
+    Shares ids = node.load().ids().shares();
+    assertTrue(ids.tryAcquire("other", ids.capacity() / 4 - 2));
+    assertEquals(2, sequences.sparePlaces());
   }
 
   @Test

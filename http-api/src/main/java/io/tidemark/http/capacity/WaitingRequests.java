@@ -135,13 +135,9 @@ public final class WaitingRequests {
     return place;
   }
 
-  /**
-   * Returns how many places are left for requests that could also run one after another. They get
-   * only the first quarter of the pool, so that they cause no refusal.
-   */
+  /** See {@link Shares#spare}. */
   public int sparePlaces(Kind kind) {
-    Shares shares = pool(kind).shares();
-    return Math.max(0, shares.capacity() / 4 - shares.used());
+    return pool(kind).shares().spare();
   }
 
   /** Returns the turns of the large batches on an event loop. */

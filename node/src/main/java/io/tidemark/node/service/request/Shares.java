@@ -66,6 +66,14 @@ public final class Shares {
     return used == 0;
   }
 
+  /**
+   * Returns how many places are left for requests that could also run one after another. They get
+   * only the first quarter of the pool, so that they cause no refusal.
+   */
+  public int spare() {
+    return Math.max(0, capacity() / 4 - used());
+  }
+
   public synchronized int used() {
     return used;
   }
