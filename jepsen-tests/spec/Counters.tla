@@ -101,8 +101,10 @@ Respond(i, value) ==
   /\ wrong' = wrong \cup (IF value < r.floor THEN {"order"} ELSE {})
                     \cup (IF r.kind = "take" /\ value \in issued THEN {"duplicate"} ELSE {})
 
+(* In a later term, the applied mark may be the end of a range that is still in use.              *)
 Read(i) ==
   /\ IsFirstInQueue(i) /\ requests[i].kind = "read"
+  /\ term[requests[i].at] = requests[i].term \/ Fault = "read answered in a later term"
   /\ LET r == requests[i] IN Respond(i, IF IsUsable(r) THEN held[r.at].next ELSE applied[r.at])
   /\ UNCHANGED <<term, leads, mark, applied, held, refs>>
 

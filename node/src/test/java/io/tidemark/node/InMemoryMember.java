@@ -92,7 +92,7 @@ public final class InMemoryMember implements LocalMember {
 
   InMemoryMember(Store state, Ticker ticker) {
     log = FakeLog.alone(state, ticker);
-    counters = new LeaderCounters(this, ticker);
+    counters = new LeaderCounters(this, () -> 1, ticker);
   }
 
   @Override

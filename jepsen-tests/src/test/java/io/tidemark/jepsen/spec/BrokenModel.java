@@ -15,6 +15,7 @@ enum BrokenModel {
   FORWARDED_VOTE_REUSED("Counters", "Counters.cfg", "Ordered"),
   RANGE_USED_AFTER_ITS_MARK_MOVED("Counters", "Counters.cfg", "Ordered"),
   RANGE_USED_IN_A_LATER_TERM("Counters", "Counters.cfg", "Ordered"),
+  READ_ANSWERED_IN_A_LATER_TERM("Counters", "Counters.cfg", "Ordered"),
   WORKER_REUSED_EARLY("Windows", "Workers.cfg", "WindowDisjoint"),
   RELEASED_UP_TO_REPLICATED_TIME("Windows", "Workers.cfg", "NoDuplicate"),
   REFUSAL_IGNORED("Windows", "Workers.cfg", "IssuedInsideReserved"),

@@ -46,7 +46,7 @@ final class RaftCounters implements CounterRoute.Member, CounterExchange {
     this.division = division;
     this.catchUp = catchUp;
     this.streams = new CounterStreams(client, ticker);
-    this.held = new LeaderCounters(state, ticker);
+    this.held = new LeaderCounters(state, division::term, ticker);
     ReadIndexes indexes = new ReadIndexes(new ReadIndexQuorum(division, _ -> askForTerms()));
     this.route = new CounterRoute(this, indexes, held, Thread::startVirtualThread);
     this.rounds = new CounterRounds(route::send, ticker);

@@ -19,6 +19,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 
 /**
@@ -45,6 +46,7 @@ final class LeaderCounter {
   private final NamespaceKey namespace;
   private final PeriodLabel label;
   private final StateReader state;
+  private final BooleanSupplier inTerm;
   private final Function<ReserveRange, CompletableFuture<Proposal>> proposer;
   private final Ticker ticker;
   private final ReserveAhead ahead;
@@ -65,12 +67,14 @@ final class LeaderCounter {
       NamespaceKey namespace,
       PeriodLabel label,
       StateReader state,
+      BooleanSupplier inTerm,
       Function<ReserveRange, CompletableFuture<Proposal>> proposer,
       Ticker ticker,
       long termBegunNanos) {
     this.namespace = namespace;
     this.label = label;
     this.state = state;
+    this.inTerm = inTerm;
     this.proposer = proposer;
     this.ticker = ticker;
     this.ahead = new ReserveAhead(termBegunNanos, ticker.nanos());
@@ -110,6 +114,13 @@ final class LeaderCounter {
       return;
     }
     LineState line = state.read(view -> LineState.read(view, namespace, label));
+    if (!inTerm.getAsBoolean()) {
+      // The mark may be the end of a later leader's range, which a read must not report.
+      while (!queue.isEmpty()) {
+        afterwards.add(queue.remove()::decline);
+      }
+      return;
+    }
     NamespaceRecord open = line.open();
     observeMark(line.mark());
     if (open == null || open.number() != heldNumber || open.generation() != heldGeneration) {

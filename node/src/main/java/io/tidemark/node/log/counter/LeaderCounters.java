@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,6 +24,7 @@ public final class LeaderCounters {
   private static final int LINES_MAX = 100_000;
 
   private final StateReader state;
+  private final LongSupplier ownTerm;
   private final Ticker ticker;
   private final AtomicReference<Term> current = new AtomicReference<>(new Term(-1, 0));
   private volatile @Nullable Proposer proposer;
@@ -35,7 +37,11 @@ public final class LeaderCounters {
     }
   }
 
-  public LeaderCounters(StateReader state, Ticker ticker) {
+  /**
+   * @param ownTerm the latest term that this member knows
+   */
+  public LeaderCounters(StateReader state, LongSupplier ownTerm, Ticker ticker) {
+    this.ownTerm = ownTerm;
     this.state = state;
     this.ticker = ticker;
   }
@@ -92,6 +98,7 @@ public final class LeaderCounters {
         line.namespace(),
         line.label(),
         state,
+        () -> ownTerm.getAsLong() == term.number(),
         command -> {
           Proposer registered = proposer;
           return registered == null

@@ -205,7 +205,7 @@ final class CounterSimulation {
     final NodeName name;
     final FakeLog entries = log.sharing();
     final FakeLog replica = new FakeLog(ticker, "n1");
-    final LeaderCounters counters = new LeaderCounters(this, ticker);
+    final LeaderCounters counters = new LeaderCounters(this, this::term, ticker);
     final CounterRoute route =
         new CounterRoute(this, new ReadIndexes(new Raft()), counters, messages::add);
     final CounterRounds rounds = new CounterRounds(route::send, ticker);

@@ -29,9 +29,10 @@ class LeaderCountersTest {
       SequenceRule.DEFAULT.withMode(SequenceMode.MONOTONIC);
 
   private final TestingNode node = new TestingNode();
-  private final LeaderCounters counters = new LeaderCounters(node.log.store()::read, node.ticker);
-  private NamespaceRecord orders = node.put("orders", MONOTONIC);
   private long term = 1;
+  private final LeaderCounters counters =
+      new LeaderCounters(node.log.store()::read, () -> term, node.ticker);
+  private NamespaceRecord orders = node.put("orders", MONOTONIC);
 
   @BeforeEach
   void leadForAWhile() {
@@ -99,6 +100,18 @@ class LeaderCountersTest {
     assertEquals(mark, take(1).first());
     term--;
     assertEquals(Optional.empty(), submit(taking(1)).join());
+  }
+
+  @Test
+  void aReadThatOutlastsItsTermIsDeclined() {
+    node.log.always(FakeLog.Fate.HOLD);
+    var _ = submit(taking(1));
+    var read = submit(new CounterRequest.Read(orders.key(), PeriodLabel.NONE));
+
+    term++;
+    node.log.releaseAll();
+
+    assertEquals(Optional.empty(), read.join());
   }
 
   @Test

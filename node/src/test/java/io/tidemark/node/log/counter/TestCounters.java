@@ -19,6 +19,6 @@ public final class TestCounters {
 
   /** A leader that can't reserve, so that all values come from the log. */
   public static OrderedCounters declining(StateReader state) {
-    return servedBy(new LeaderCounters(state, () -> 0));
+    return servedBy(new LeaderCounters(state, () -> 1, () -> 0));
   }
 }

@@ -29,7 +29,8 @@ class LeaderRangesTest {
   private static final RequestContext ANYONE = RequestContext.ofNode();
 
   private final TestingNode node = new TestingNode();
-  private final LeaderCounters leader = new LeaderCounters(node.log.store()::read, node.ticker);
+  private final LeaderCounters leader =
+      new LeaderCounters(node.log.store()::read, () -> 1, node.ticker);
   private final OrderedCounters counters = TestCounters.servedBy(leader);
   private final NamespaceRecord orders =
       node.put("orders", SequenceRule.DEFAULT.withMode(SequenceMode.MONOTONIC));
