@@ -44,6 +44,28 @@ public record LeaderRanges(
       long to,
       boolean dryRun,
       LongFunction<R> move) {
+    Optional<R> moved = movePastRange(namespace, label, to, dryRun, move);
+    if (moved.isPresent()) {
+      return moved.get();
+    }
+    try {
+      return move.apply(to);
+    } catch (ProblemException e) {
+      if (!e.isRefusal(Problem.Code.MARK_NOT_RAISED)) {
+        throw e;
+      }
+      // A new leader may have reserved beyond the target meanwhile, and not issued that far.
+      return movePastRange(namespace, label, to, dryRun, move).orElseThrow(() -> e);
+    }
+  }
+
+  /** Like {@link #moveMark}, but only if the leader would still issue values below the target. */
+  <R> Optional<R> movePastRange(
+      @Nullable NamespaceRecord namespace,
+      PeriodLabel label,
+      long to,
+      boolean dryRun,
+      LongFunction<R> move) {
     Optional<IdRange> released = Optional.empty();
     if (namespace != null) {
       released =
@@ -53,12 +75,12 @@ public record LeaderRanges(
     }
     IdRange range = released.filter(held -> held.first() < to && to <= held.end()).orElse(null);
     if (range == null) {
-      return move.apply(to);
+      return Optional.empty();
     }
     // The release was in time. But requests go on from the range's end, and can overtake the move.
     for (long past = 1; ; past *= OVERTAKING_FACTOR) {
       try {
-        return move.apply(range.end() + past * range.step());
+        return Optional.of(move.apply(range.end() + past * range.step()));
       } catch (ProblemException e) {
         if (!e.isRefusal(Problem.Code.MARK_NOT_RAISED) || past >= PAST_MAX) {
           throw e;

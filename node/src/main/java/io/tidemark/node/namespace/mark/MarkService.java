@@ -379,19 +379,16 @@ public final class MarkService {
                 .toList());
     try {
       PeriodLabel label = last.span().label();
-      // Unlike a raise, it may name the value that is next anyway.
       HighWaterMarkRaised moved =
-          leader.unissued(namespace, label).filter(held -> held.first() == last.mark()).isPresent()
-              ? new HighWaterMarkRaised(last.mark(), last.mark())
-              : leader.moveMark(
-                  namespace,
-                  label,
-                  last.mark(),
-                  dryRun,
-                  mark ->
-                      dryRun
-                          ? dryRun(context, command.apply(mark))
-                          : move(context, command.apply(mark), HighWaterMarkRaised.class));
+          continueAt(
+              namespace,
+              label,
+              last.mark(),
+              dryRun,
+              mark ->
+                  dryRun
+                      ? dryRun(context, command.apply(mark))
+                      : move(context, command.apply(mark), HighWaterMarkRaised.class));
       LineEnd line = state.readLocal(view -> ends.after(view, namespace, last, moved.to()));
       return new Moved(moved.from(), line, warnings);
     } catch (ProblemException e) {
@@ -399,6 +396,23 @@ public final class MarkService {
           ? ProblemException.refused(Problem.Code.MARK_NOT_RAISED, e.problem().detail() + WAY_BACK)
           : e;
     }
+  }
+
+  /** Unlike a raise, this may name the value that is next anyway. */
+  private HighWaterMarkRaised continueAt(
+      NamespaceRecord namespace,
+      PeriodLabel label,
+      long next,
+      boolean dryRun,
+      LongFunction<HighWaterMarkRaised> move) {
+    if (leader.unissued(namespace, label).filter(held -> held.first() == next).isPresent()) {
+      return new HighWaterMarkRaised(next, next);
+    }
+    HighWaterMarkRaised moved = leader.moveMark(namespace, label, next, dryRun, move);
+    // A mark that hasn't moved may be the end of a range that a new leader has just reserved.
+    return moved.from() == moved.to()
+        ? leader.movePastRange(namespace, label, next, dryRun, move).orElse(moved)
+        : moved;
   }
 
   /** Returns or throws what {@link #continueAfter} would, and changes nothing. */

@@ -7,11 +7,13 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.tidemark.core.namespace.NamespaceRecord;
 import io.tidemark.core.namespace.SequenceMode;
 import io.tidemark.core.namespace.SequenceRule;
+import io.tidemark.core.value.IdRange;
 import io.tidemark.core.value.PeriodLabel;
 import io.tidemark.core.value.TimeWindow;
 import io.tidemark.node.cluster.peer.FakePeers;
 import io.tidemark.node.issue.TestingNode;
 import io.tidemark.node.log.counter.CounterRequest;
+import io.tidemark.node.log.counter.CounterValues;
 import io.tidemark.node.log.counter.LeaderCounters;
 import io.tidemark.node.log.counter.OrderedCounters;
 import io.tidemark.node.log.counter.TestCounters;
@@ -20,6 +22,7 @@ import io.tidemark.node.service.request.RequestContext;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -71,6 +74,32 @@ class LeaderRangesTest {
         request -> counters.submit(request).whenComplete((_, _) -> take(20));
     marks = TestingMarks.of(node, new FakePeers(), overtaking);
     assertEquals(mark + 64, marks.raise(ANYONE, orders.name(), raise(last + 5), "key").to());
+  }
+
+  @Test
+  void aRaiseGoesPastARangeThatANewLeaderHasReservedMeanwhile() {
+    marks = TestingMarks.of(node, new FakePeers(), releasedByAnEarlierLeader());
+
+    assertEquals(mark + 1, marks.raise(ANYONE, orders.name(), raise(last + 5), "key").to());
+    assertEquals(mark + 1, take(1));
+  }
+
+  @Test
+  void continuingAtTheEndOfSuchARangeEndsIt() {
+    marks = TestingMarks.of(node, new FakePeers(), releasedByAnEarlierLeader());
+
+    assertEquals(Long.toString(mark + 1), nextIdAfter(mark - 1));
+    assertEquals(mark + 1, take(1));
+  }
+
+  /** A leader that holds nothing answers up to the first release. */
+  private OrderedCounters releasedByAnEarlierLeader() {
+    AtomicBoolean released = new AtomicBoolean();
+    var nothing = Optional.of(new CounterValues(new IdRange(1, 1, 1), 0));
+    return request ->
+        released.getAndSet(released.get() || request instanceof CounterRequest.Release)
+            ? counters.submit(request)
+            : CompletableFuture.completedFuture(nothing);
   }
 
   @Test
