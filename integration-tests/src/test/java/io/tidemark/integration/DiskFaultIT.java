@@ -91,6 +91,11 @@ final class DiskFaultIT {
     try (SmallDisk disk = SmallDisk.inMemory(victim.dataDir().resolve("replica"), 24)) {
       disk.fillUpTo(80 << 10);
       cluster.start(victim);
+      // Issuing IDs doesn't make the state grow, so this adds rows until the rest is used up.
+      RealNode other = cluster.others(victim).getFirst();
+      for (int i = 0; i < 2_000 && victim.isAlive(); i++) {
+        other.put("/v1/namespaces/filler-" + i, "{\"kind\":\"sequence\"}");
+      }
       assertEquals(STORE_FAILED, victim.process().exitCode(), victim::logText);
       // Either store may fail first, and LMDB reports a partial write as an I/O error.
       assertHalt(victim, "replica/live");
