@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CompletionException;
 import java.util.stream.Stream;
+import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.protocol.RaftGroup;
 import org.apache.ratis.protocol.RaftGroupId;
 import org.junit.jupiter.api.BeforeAll;
@@ -166,6 +167,16 @@ class RecoveryTest {
             "the configuration is garbage",
             "raft-meta.conf is damaged",
             m -> write(current(m).resolve("raft-meta.conf"), "garbage")),
+        refused(
+            "a member has an unknown role",
+            "raft-meta.conf is damaged",
+            m -> {
+              Path file = current(m).resolve("raft-meta.conf");
+              LogEntryProto.Builder entry =
+                  LogEntryProto.parseFrom(Files.readAllBytes(file)).toBuilder();
+              entry.getConfigurationEntryBuilder().getPeersBuilder(0).setStartupRoleValue(99);
+              Files.write(file, entry.build().toByteArray());
+            }),
         refused(
             "the durability marker is gone",
             "the durability marker (witness file) is missing",
