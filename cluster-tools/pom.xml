@@ -77,6 +77,13 @@
       <version>0.9.7</version>
       <scope>provided</scope>
     </dependency>
+    <!-- It also needs Jackson 2 for that. -->
+    <dependency>
+      <groupId>com.fasterxml.jackson.core</groupId>
+      <artifactId>jackson-databind</artifactId>
+      <version>2.23.0</version>
+      <scope>provided</scope>
+    </dependency>
     <dependency>
       <groupId>io.tidemark</groupId>
       <artifactId>tidemark-server</artifactId>

@@ -21,6 +21,8 @@
         <include>org.postgresql:postgresql</include>
         <include>org.apache.kafka:kafka-clients</include>
         <include>org.bitbucket.b_c:jose4j</include>
+        <include>com.fasterxml.jackson.core:jackson-core</include>
+        <include>com.fasterxml.jackson.core:jackson-databind</include>
         <!-- How topics may be compressed. -->
         <include>com.github.luben:zstd-jni</include>
         <include>at.yawk.lz4:lz4-java</include>
