@@ -346,8 +346,10 @@ class MembershipTest {
 
   @Test
   void everyOriginalNodeIsReplacedWhileTheClusterCommits() throws Exception {
+    // Read it now, because a new node may lead later, and the cluster knows only its founders.
+    String clusterId = cluster.leader().member().clusterId();
     for (int i = 0; i < 3; i++) {
-      LocalNode joining = join("n" + (4 + i));
+      LocalNode joining = join("n" + (4 + i), clusterId);
       MemberChange replacement =
           new MemberChange(
               Action.REPLACE,
@@ -383,7 +385,11 @@ class MembershipTest {
 
   /** Starts a node that waits to be added to the cluster. */
   private LocalNode join(String name) {
-    LocalNode node = start(name, cluster.leader().member().clusterId());
+    return join(name, cluster.leader().member().clusterId());
+  }
+
+  private LocalNode join(String name, String clusterId) {
+    LocalNode node = start(name, clusterId);
     Awaitility.await()
         .atMost(LocalCluster.WAIT_MAX)
         .until(() -> node.waitingFor.contains("waits to be added"));
