@@ -29,6 +29,8 @@ public final class Document {
 
   public native List<String> correctedBy();
 
+  public native List<String> cancelledCorrections();
+
   public native Optional<String> corrects();
 
   public native Optional<String> correctsNamespace();
