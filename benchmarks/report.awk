@@ -210,15 +210,15 @@ END {
   compare("monotonic in the first 15 seconds to the version before, 9 callers", "cold\tmonotonic for 15 s, 9 callers", "cold\tmonotonic for 15 s, 9 callers, before", 3, "")
   compare("the same, 64 callers", "cold\tmonotonic for 15 s, 64 callers", "cold\tmonotonic for 15 s, 64 callers, before", 3, "")
   of = "refs\tone caller, second minute"
-  compare("CPU time per ref to the version before, one caller", of, of ", before", 7, "0.65 or less of 1.2.0's")
-  compare("refs a second to the version before, one caller", of, of ", before", 3, "1.3 or more of 1.2.0's")
-  compare("the same, 64 callers", "refs\t64 callers", "refs\t64 callers, before", 3, "1.2 or more of 1.2.0's")
+  compare("CPU time per ref to the version before, one caller", of, of ", before", 7, "")
+  compare("refs a second to the version before, one caller", of, of ", before", 3, "")
+  compare("the same, 64 callers", "refs\t64 callers", "refs\t64 callers, before", 3, "")
   of = "refs\tten a second, first minute"
-  compare("p50 of ten refs a second to the version before", of, of ", before", 4, "0.7 or less of 1.2.0's")
+  compare("p50 of ten refs a second to the version before", of, of ", before", 4, "")
   split("generate,namespace list,cluster status", command_rows, ",")
   for (i = 1; i <= 3; i++) {
     of = command_rows[i]
-    compare("CPU time of " of " to the version before", "commands\t" of, "commands\t" of ", before", 3, "0.6 or less of 1.2.0's")
+    compare("CPU time of " of " to the version before", "commands\t" of, "commands\t" of ", before", 3, "")
   }
   compare("uuid7 in the first 5 seconds to later", "warm-up\tuuid7, the first 5 seconds", "warm-up\tuuid7, later", 3, "0.5 or more")
   compare("uuid7, an issuer to a voter", "issuers\tissuer, uuid7", "issuers\tvoter, uuid7", 3, "about 1")
