@@ -34,22 +34,21 @@ record ReleasePart(String name, String script) {
       done
       """;
 
-  /** Every tier of Maven's tests. Four parts share them, so that none takes too long to repeat. */
+  /** Every tier of Maven's tests. Five parts share them, so that none takes too long to repeat. */
   private static final String FULL = MAVEN + "-Pfull ";
 
   private static final String ONLY_INTEGRATION_TESTS =
       "-pl integration-tests -am verify -Dtest=none -Dsurefire.failIfNoSpecifiedTests=false ";
 
   /**
-   * What every release must pass. On two cores, it should take at most three hours, and no part
-   * over 45 minutes. The page on releasing has the budget.
+   * What every release must pass besides {@code .ci/run}. On two cores, it should take at most
+   * three hours, and no part over 45 minutes. The page on releasing has the budget.
    */
   static final List<String> MINIMUM =
       List.of(
-          "unit-tests",
-          "integration-tests",
-          "integration-scenarios",
+          "unit-scenarios",
           "member-changes",
+          "integration-scenarios",
           "upgrade-previous",
           "check-release",
           "docker",
@@ -96,7 +95,9 @@ record ReleasePart(String name, String script) {
   private static List<ReleasePart> scripts() {
     return List.of(
         new ReleasePart(
-            "unit-tests", FULL + "verify -DskipITs -Daot.skip -DexcludedGroups=member-changes"),
+            "unit-tests", FULL + "verify -DskipITs -Daot.skip -DexcludedGroups=release"),
+        new ReleasePart(
+            "unit-scenarios", FULL + "test -Dgroups=release -DexcludedGroups=member-changes"),
         new ReleasePart("member-changes", FULL + "test -Dgroups=member-changes"),
         new ReleasePart(
             "integration-tests", FULL + ONLY_INTEGRATION_TESTS + "-DexcludedGroups=release"),
