@@ -107,9 +107,10 @@ public final class RaftFiles {
       if (!entry.hasConfigurationEntry()) {
         throw new IOException(file + " holds no configuration");
       }
-      var _ = LogProtoUtils.toRaftConfiguration(entry); // Fails where Ratis would.
+      // Fails where Ratis would, with various unchecked exceptions.
+      var _ = LogProtoUtils.toRaftConfiguration(entry);
       return StoredConfiguration.of(entry);
-    } catch (InvalidProtocolBufferException | IllegalArgumentException e) {
+    } catch (InvalidProtocolBufferException | RuntimeException e) {
       throw new IOException("%s is damaged: %s".formatted(file, e.getMessage()), e);
     }
   }

@@ -3,6 +3,9 @@ package io.tidemark.replica.disk;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.proto.RaftProtos.RaftConfigurationProto;
 import org.apache.ratis.proto.RaftProtos.RaftPeerProto;
@@ -10,6 +13,7 @@ import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.apache.ratis.thirdparty.com.google.protobuf.InvalidProtocolBufferException;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 class StoredConfigurationTest {
 
@@ -43,6 +47,22 @@ class StoredConfigurationTest {
         continue;
       }
       assertTrue(StoredConfiguration.of(entry(read)).contradicts(good), "bit " + bit);
+    }
+  }
+
+  @Test
+  void aFileWithAFlippedBitIsReadOrRefusedByName(@TempDir Path directory) throws IOException {
+    Path file = directory.resolve("raft-meta.conf");
+    byte[] bytes = entry(MEMBERS).toByteArray();
+    for (int bit = 0; bit < bytes.length * 8; bit++) {
+      byte[] flipped = bytes.clone();
+      flipped[bit / 8] ^= (byte) (1 << bit % 8);
+      Files.write(file, flipped);
+      try {
+        var _ = RaftFiles.configurationIn(directory);
+      } catch (IOException e) {
+        assertTrue(e.getMessage().startsWith(file.toString()), e.getMessage());
+      }
     }
   }
 
