@@ -15,7 +15,8 @@ import tools.jackson.databind.JsonNode;
  * <p>Two kinds of request may fail during a fault, and are counted separately: those that need a
  * quorum, and those that exceed what the node could have reserved in advance. The latter exceed the
  * rate before the fault, or use a sequence that the node has not issued from since it was last
- * affected. The cluster must recover after each fault.
+ * affected. The cluster must recover after each fault. For the time of an election after that, only
+ * requests that need a quorum may fail, which includes a node's first for a sequence.
  */
 public final class Availability implements Checker {
   private static final long HIGHEST_NANOS = 60_000_000_000L;
@@ -30,7 +31,7 @@ public final class Availability implements Checker {
   private final Histogram quorumLatency = new Histogram(HIGHEST_NANOS, 3);
   private final Verdict.Findings findings = new Verdict.Findings("availability");
   private @Nullable String fault;
-  private long calmSince;
+  private long calmSince = -ELECTION_NANOS;
   private long faults;
   private long requests;
   private long excused;
@@ -91,20 +92,26 @@ public final class Availability implements Checker {
   }
 
   private boolean isExcused(Operation call) {
-    boolean quorumMissed =
-        isDecidedPerCall(call) && (fault != null || call.nanos() - calmSince < ELECTION_NANOS);
-    return affected.contains(call.node()) || quorumMissed;
+    return affected.contains(call.node()) || (isDecidedPerCall(call) && mayLackQuorum(call));
+  }
+
+  private boolean mayLackQuorum(Operation call) {
+    return fault != null || call.nanos() - calmSince < ELECTION_NANOS;
   }
 
   private static boolean isDecidedPerCall(Operation call) {
     return lineOf(call).startsWith("m-");
   }
 
-  /** Applies only during a fault. Otherwise a node that runs low reserves more. */
+  /** Applies only while a quorum may be lacking. Otherwise a node that runs low reserves more. */
   private boolean isBeyond(Operation call) {
-    return fault != null
-        && isSequence(call)
-        && demand.isBeyond(String.valueOf(call.node()), lineOf(call), call.nanos(), countOf(call));
+    if (!isSequence(call) || !mayLackQuorum(call)) {
+      return false;
+    }
+    String node = String.valueOf(call.node());
+    return fault == null
+        ? demand.holdsNothing(node, lineOf(call), call.nanos())
+        : demand.isBeyond(node, lineOf(call), call.nanos(), countOf(call));
   }
 
   private static long countOf(Operation call) {

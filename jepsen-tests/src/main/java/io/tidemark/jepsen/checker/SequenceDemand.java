@@ -55,6 +55,12 @@ final class SequenceDemand {
     return line.issuedLately(nanos) + count > line.covered;
   }
 
+  /** Returns whether a node had neither prefetched nor issued from a sequence at this time. */
+  boolean holdsNothing(String node, String sequence, long nanos) {
+    Line line = line(node, sequence);
+    return line.covered == 0 && line.lately.stream().allMatch(issued -> issued.nanos() > nanos);
+  }
+
   /** Records a successful request. */
   void issued(String node, String sequence, long nanos, long count) {
     Line line = line(node, sequence);

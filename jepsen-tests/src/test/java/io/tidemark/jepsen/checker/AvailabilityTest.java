@@ -43,6 +43,19 @@ final class AvailabilityTest {
   }
 
   @Test
+  void aNodeThatLostItsRangesNeedsAQuorumToo() {
+    expect(Validity.VALID, refused(recoveredFromKillOf("n2"), "n2", "u-a"));
+    expect(Validity.INVALID, refused(recoveredFromKillOf("n2").passes(6), "n2", "u-a"));
+    expect(Validity.INVALID, refused(issued(recoveredFromKillOf("n2"), 1), "n2", "u-a"));
+    expect(Validity.INVALID, refused(recoveredFromKillOf("n1"), "n2", "u-a"));
+  }
+
+  private static HistoryBuilder recoveredFromKillOf(String node) {
+    String fault = "{'name':'kill-leader','nodes':['%s'],'millis':5}".formatted(node);
+    return issued(1).nemesis("fault", fault).nemesis("wounded", fault).nemesis("recovered", fault);
+  }
+
+  @Test
   void aBurstOnASequenceDuringAFaultIsAllowedToFail() {
     expect(Validity.INVALID, burst(issued(1), 5));
     expect(Validity.VALID, burst(issued(1), 6));
