@@ -1,6 +1,7 @@
 package io.tidemark.replica.disk;
 
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
@@ -64,6 +65,15 @@ class StoredConfigurationTest {
         assertTrue(e.getMessage().startsWith(file.toString()), e.getMessage());
       }
     }
+  }
+
+  @Test
+  void aMemberWithoutANameIsRefused(@TempDir Path directory) throws IOException {
+    Path file = directory.resolve("raft-meta.conf");
+    Files.write(file, entry(MEMBERS.toBuilder().addPeers(peer("")).build()).toByteArray());
+    IOException refusal =
+        assertThrows(IOException.class, () -> RaftFiles.configurationIn(directory));
+    assertTrue(refusal.getMessage().startsWith(file.toString()), refusal.getMessage());
   }
 
   @Test
