@@ -1,6 +1,7 @@
 package io.tidemark.store;
 
 import java.nio.ByteBuffer;
+import java.util.Arrays;
 import java.util.function.BiPredicate;
 import java.util.function.Predicate;
 import java.util.zip.CRC32C;
@@ -16,7 +17,8 @@ import org.lmdbjava.Txn;
  *
  * <p>LMDB has no checksums, so every value ends with a four-byte CRC-32C over key and record. Disk
  * corruption is thus detected when a row is read, before it affects a decision or gets into a
- * snapshot.
+ * snapshot. A corrupt key misleads LMDB's search instead, so a search that doesn't end on its key
+ * is believed only if the rows on both sides are intact and in order.
  */
 final class LmdbRows implements Rows {
 
@@ -48,12 +50,28 @@ final class LmdbRows implements Rows {
   public byte @Nullable [] get(byte[] key) {
     scope.checkReadable();
     ByteBuffer found = store.storing(() -> database.get(txn, buffered(key)));
-    return found == null ? null : record(key, found);
+    if (found == null) {
+      requireAbsent(key);
+      return null;
+    }
+    return record(key, found);
+  }
+
+  private void requireAbsent(byte[] key) {
+    scan(
+        key,
+        (next, _) -> {
+          if (Arrays.equals(next, key)) {
+            throw store.changed(key);
+          }
+          return false;
+        });
   }
 
   @Override
   public void put(byte[] key, byte[] value) {
     scope.checkWritable();
+    var _ = get(key); // Verifies the search, which could otherwise add the key a second time.
     store
         .storing(() -> database.reserve(txn, buffered(key), value.length + CHECKSUM_BYTES))
         .put(value)
@@ -63,7 +81,9 @@ final class LmdbRows implements Rows {
   @Override
   public void delete(byte[] key) {
     scope.checkWritable();
-    store.storing(() -> database.delete(txn, buffered(key)));
+    if (!store.storing(() -> database.delete(txn, buffered(key)))) {
+      requireAbsent(key);
+    }
   }
 
   @Override
@@ -74,7 +94,27 @@ final class LmdbRows implements Rows {
 
   @Override
   public void scan(byte[] from, BiPredicate<byte[], byte[]> visitor) {
-    scan(cursor -> cursor.get(buffered(from), GetOp.MDB_SET_RANGE), visitor);
+    scan(cursor -> seek(cursor, from), visitor);
+  }
+
+  /** Moves to the first row from a key on, and verifies that the search has passed over none. */
+  private boolean seek(Cursor<ByteBuffer> cursor, byte[] from) {
+    boolean found = cursor.get(buffered(from), GetOp.MDB_SET_RANGE);
+    if (found && compareIntactRow(cursor, from) < 0) {
+      throw store.changed(from);
+    }
+    boolean hasEarlier = found ? cursor.prev() : cursor.last();
+    if (hasEarlier && compareIntactRow(cursor, from) >= 0) {
+      throw store.changed(from);
+    }
+    return found && (hasEarlier ? cursor.next() : cursor.first());
+  }
+
+  /** Verifies the current row's checksum, and compares its key with another. */
+  private int compareIntactRow(Cursor<ByteBuffer> cursor, byte[] other) {
+    byte[] key = copied(cursor.key());
+    record(key, cursor.val());
+    return Arrays.compareUnsigned(key, other);
   }
 
   @Override

@@ -6,9 +6,12 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.tidemark.core.line.LineKey;
 import io.tidemark.core.line.LineRecord;
 import io.tidemark.core.state.Store;
+import io.tidemark.core.state.Table;
 import io.tidemark.core.state.Tables;
+import io.tidemark.core.state.View;
 import io.tidemark.encoding.Schema;
 import io.tidemark.encoding.TableEncoding;
 import java.io.IOException;
@@ -22,11 +25,16 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CancellationException;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
@@ -162,7 +170,7 @@ final class LmdbStoreTest extends StoreConformance {
       try (FileChannel file =
           FileChannel.open(
               home.resolve("data.mdb"), StandardOpenOption.READ, StandardOpenOption.WRITE)) {
-        long at = find(file, record);
+        long at = offsets(file, record).getFirst();
         for (int bit = 0; bit < (record.length + Integer.BYTES) * 8; bit++) {
           flip(file, at + bit / 8, bit % 8);
           assertThrows(StoreFailedException.class, () -> stored(store, line("a", 1, "")));
@@ -176,15 +184,85 @@ final class LmdbStoreTest extends StoreConformance {
     }
   }
 
-  private static long find(FileChannel file, byte[] wanted) throws IOException {
+  /** A line that seems absent would start again, and repeat its numbers. */
+  @Test
+  void aFlippedBitInAKeyNeverHidesARow() throws IOException {
+    Path home = directory.resolve("hidden");
+    List<LineKey> lines = IntStream.rangeClosed(1, 128).mapToObj(i -> line("a", i, "")).toList();
+    try (LmdbStore store = LmdbStore.openEmpty(home, MAP_BYTES, Schema.CURRENT);
+        FileChannel file =
+            FileChannel.open(
+                home.resolve("data.mdb"), StandardOpenOption.READ, StandardOpenOption.WRITE)) {
+      store.writeOnly(
+          tables -> lines.forEach(key -> tables.table(LineRecord.TABLE).put(key, mark(7))));
+      int branchKeys = 0;
+      for (int i = 0; i < lines.size(); i++) {
+        byte[] key = TableEncoding.LINES.encodeKey(lines.get(i));
+        List<Long> offsets = offsets(file, key);
+        // The first key of a leaf is also in the branch above it, without a checksum.
+        branchKeys += offsets.size() - 1;
+        if (offsets.size() == 1 && i % 16 != 0 && i != lines.size() - 1) {
+          continue;
+        }
+        List<LineKey> nearby = lines.subList(Math.max(0, i - 2), Math.min(lines.size(), i + 3));
+        for (long at : offsets) {
+          for (int bit = 0; bit < key.length * 8; bit++) {
+            flip(file, at + bit / 8, bit % 8);
+            nearby.forEach(line -> assertFoundOrFailed(store, line));
+            flip(file, at + bit / 8, bit % 8);
+          }
+        }
+      }
+      assertTrue(branchKeys > 0, "the table fits on one page");
+    }
+  }
+
+  private static void assertFoundOrFailed(LmdbStore store, LineKey line) {
+    assertEqualsOrFailed(Optional.of(mark(7)), () -> stored(store, line));
+    assertEqualsOrFailed(List.of(line), () -> store.read(view -> firstFrom(view, line)));
+    assertEqualsOrFailed(0L, () -> rowsAddedBy(store, table -> table.put(line, mark(8))));
+    assertEqualsOrFailed(-1L, () -> rowsAddedBy(store, table -> table.delete(line)));
+  }
+
+  /** Rolls the change back, so that the pages stay where they are in the file. */
+  private static long rowsAddedBy(LmdbStore store, Consumer<Table<LineKey, LineRecord>> change) {
+    AtomicLong added = new AtomicLong();
+    try {
+      store.writeOnly(tables -> {
+        Table<LineKey, LineRecord> table = tables.table(LineRecord.TABLE);
+        long before = table.rows();
+        change.accept(table);
+        added.set(table.rows() - before);
+        throw new CancellationException();
+      });
+    } catch (CancellationException expected) {
+      // The transaction is rolled back.
+    }
+    return added.get();
+  }
+
+  private static List<LineKey> firstFrom(View view, LineKey from) {
+    List<LineKey> visited = new ArrayList<>();
+    view.table(LineRecord.TABLE).scanKeys(from, key -> !visited.add(key));
+    return visited;
+  }
+
+  private static void assertEqualsOrFailed(Object expected, Supplier<?> read) {
+    try {
+      assertEquals(expected, read.get());
+    } catch (StoreFailedException e) {
+      assertTrue(e.toString().contains("other than it was written"), e::toString);
+    }
+  }
+
+  private static List<Long> offsets(FileChannel file, byte[] wanted) throws IOException {
     ByteBuffer content = ByteBuffer.allocate((int) file.size());
     file.read(content, 0);
-    for (int at = 0; at + wanted.length <= content.capacity(); at++) {
-      if (Arrays.equals(content.array(), at, at + wanted.length, wanted, 0, wanted.length)) {
-        return at;
-      }
-    }
-    throw new AssertionError("the record is not in the file");
+    return IntStream.rangeClosed(0, content.capacity() - wanted.length)
+        .filter(
+            at -> Arrays.equals(content.array(), at, at + wanted.length, wanted, 0, wanted.length))
+        .mapToObj(Long::valueOf)
+        .toList();
   }
 
   private static void flip(FileChannel file, long at, int bit) throws IOException {
