@@ -98,7 +98,8 @@ final class CrossOriginTest {
       assertTrue(
           response.contains(
               "Access-Control-Expose-Headers: Allow, Content-Disposition, Document-State,"
-                  + " ETag, Retry-After, X-Request-Id\r\n"),
+                  + " ETag, Idempotency-Expires, Idempotent-Replayed, Retry-After, Tidemark-Leader,"
+                  + " Tidemark-More, Tidemark-Scope, X-Request-Id\r\n"),
           response);
     }
   }

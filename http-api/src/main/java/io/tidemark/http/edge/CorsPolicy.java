@@ -21,7 +21,9 @@ public record CorsPolicy(Set<String> origins) {
 
   /** The response headers that a page may read in addition to the safelisted ones. */
   private static final String EXPOSED =
-      "Allow, Content-Disposition, Document-State, ETag, Retry-After, X-Request-Id";
+      "Allow, Content-Disposition, Document-State, ETag, Idempotency-Expires,"
+          + " Idempotent-Replayed, Retry-After, Tidemark-Leader, Tidemark-More, Tidemark-Scope,"
+          + " X-Request-Id";
 
   /** Sent only in preflight responses. */
   public static final String ALLOW_METHODS = "Access-Control-Allow-Methods";
