@@ -4,7 +4,7 @@
 
   <groupId>io.tidemark</groupId>
   <artifactId>tidemark</artifactId>
-  <version>1.4.0</version>
+  <version>1.5.0-SNAPSHOT</version>
   <packaging>pom</packaging>
   <name>Tidemark</name>
   <description>A self-contained cluster that hands out unique IDs from quorum-confirmed ranges</description>
@@ -23,6 +23,7 @@
     <module>server</module>
     <module>clients/java</module>
     <module>clients/spring-boot-starter</module>
+    <module>clients/spring-boot-3-tests</module>
     <module>cluster-tools</module>
     <module>integration-tests</module>
     <module>jepsen-tests</module>
@@ -70,9 +71,9 @@
     <!-- Run time. -->
     <micronaut.version>5.3.4</micronaut.version>
     <micronaut-openapi.version>7.3.3</micronaut-openapi.version>
-    <!-- Needed only by the OpenAPI processor. The newest version that resolves. -->
-    <micronaut-module-info.version>5.2.25</micronaut-module-info.version>
-    <swagger.version>2.2.56</swagger.version>
+    <!-- Needed only by the OpenAPI processor. -->
+    <micronaut-module-info.version>5.3.3</micronaut-module-info.version>
+    <swagger.version>3.0.0</swagger.version>
     <reactor.version>3.9.1</reactor.version>
     <slf4j.version>2.0.20</slf4j.version>
     <logback.version>1.6.10</logback.version>
@@ -81,13 +82,13 @@
     <jackson.version>3.3.1</jackson.version>
     <micrometer.version>1.18.1</micrometer.version>
     <ratis.version>3.3.1</ratis.version>
-    <!-- The version that Ratis' own POM names. -->
-    <ratis.thirdparty.version>1.1.0</ratis.thirdparty.version>
+    <!-- Newer than Ratis' own POM names, for the fixes in its copy of Netty. -->
+    <ratis.thirdparty.version>1.1.2</ratis.thirdparty.version>
     <asm.version>9.11.1</asm.version>
-    <lmdbjava.version>0.9.3</lmdbjava.version>
+    <lmdbjava.version>0.10.0</lmdbjava.version>
     <rocksdb.version>11.14.0</rocksdb.version>
     <bouncycastle.version>1.87</bouncycastle.version>
-    <nimbus.version>10.11.1</nimbus.version>
+    <nimbus.version>11.0</nimbus.version>
     <commons-compress.version>1.28.0</commons-compress.version>
     <fastcsv.version>4.4.1</fastcsv.version>
     <fastexcel.version>0.20.2</fastexcel.version>
@@ -95,10 +96,9 @@
     <postgresql.version>42.7.15</postgresql.version>
     <kafka.version>4.4.0</kafka.version>
     <aws-sdk.version>2.61.10</aws-sdk.version>
-    <!-- The version that the SDK is built with. -->
-    <httpclient.version>5.6.4</httpclient.version>
+    <httpclient.version>5.7</httpclient.version>
     <!-- The version that HttpClient is built with. -->
-    <httpcore.version>5.4.3</httpcore.version>
+    <httpcore.version>5.5.1</httpcore.version>
     <jakarta-validation.version>3.1.1</jakarta-validation.version>
     <jspecify.version>1.0.1</jspecify.version>
     <!-- Served to browsers. integration-tests/console/package.json has the first two in the same versions. -->
@@ -115,7 +115,7 @@
     <uuid-creator.version>6.1.1</uuid-creator.version>
     <ulid-creator.version>5.2.4</ulid-creator.version>
     <tsid-creator.version>5.2.6</tsid-creator.version>
-    <ksuid.version>1.1.4</ksuid.version>
+    <ksuid.version>1.1.8</ksuid.version>
     <jnanoid.version>2.0.0</jnanoid.version>
     <jedis.version>8.0.2</jedis.version>
     <bson.version>5.17.0</bson.version>

@@ -24,6 +24,7 @@ COPY cluster-tools/pom.xml cluster-tools/
 COPY cluster-tools/src cluster-tools/src
 # Maven needs all modules to be present, even those that it does not build.
 COPY clients/spring-boot-starter/pom.xml clients/spring-boot-starter/
+COPY clients/spring-boot-3-tests/pom.xml clients/spring-boot-3-tests/
 COPY integration-tests/pom.xml integration-tests/
 COPY jepsen-tests/pom.xml jepsen-tests/
 COPY benchmarks/pom.xml benchmarks/
@@ -46,7 +47,7 @@ RUN sh /pack/pack
 # ---- The final image: the C and C++ libraries, and no shell ----
 
 FROM gcr.io/distroless/cc-debian13:nonroot
-ARG VERSION=1.4.0
+ARG VERSION=1.5.0-SNAPSHOT
 ARG REVISION=unknown
 LABEL org.opencontainers.image.title="Tidemark" \
       org.opencontainers.image.description="A self-contained cluster that hands out unique IDs" \

@@ -4,11 +4,12 @@
 usage: copy_redis_counters.py REDIS_URL TIDEMARK_URL PATTERN
 
 A URL is redis://[:PASSWORD@]HOST:PORT[/DB], or rediss://... for TLS. Redis is only read, and no
-counter in Tidemark is lowered, so it is safe to repeat. Exits with 1 if a key wasn't copied, or
-none matched.
+counter in Tidemark is lowered, so it is safe to repeat. Each field of a hash is a counter.
+Exits with 1 if a counter wasn't copied, or none matched.
 """
 
 import collections
+import contextlib
 import itertools
 import re
 import sys
@@ -17,8 +18,16 @@ from collections.abc import Iterator
 import redis
 
 BATCH = 500
+# A field has up to 255 characters, and a command up to 64 KiB.
+FIELD_BYTES_MAX = 3 * 255
+FIELDS = 64
 # What Redis itself can increment, without the negative numbers.
 COUNTER = re.compile(rb"0|[1-9][0-9]*")
+
+# A key, or a hash and its field.
+Name = tuple[bytes, ...]
+# A counter, what became of it, and the reason if it failed.
+Outcome = tuple[Name, str, object]
 
 
 def pipelined(server: redis.Redis, commands: list[tuple[object, ...]]) -> list[object]:
@@ -29,35 +38,62 @@ def pipelined(server: redis.Redis, commands: list[tuple[object, ...]]) -> list[o
     return list(pipeline.execute(raise_on_error=False))
 
 
-def copy(
-    source: redis.Redis, target: redis.Redis, keys: list[bytes]
-) -> Iterator[tuple[bytes, str, object]]:
-    """Yields each key with its outcome, and the reason if it failed."""
-    values = {}
-    for key, value in zip(keys, pipelined(source, [("GET", key) for key in keys]), strict=True):
-        if isinstance(value, bytes) and COUNTER.fullmatch(value):
-            values[key] = int(value)
-        else:
+def copy_keys(source: redis.Redis, target: redis.Redis, keys: list[bytes]) -> Iterator[Outcome]:
+    values: dict[Name, object] = {}
+    types = pipelined(source, [("TYPE", key) for key in keys])
+    contents = pipelined(source, [("GET", key) for key in keys])
+    for key, kind, content in zip(keys, types, contents, strict=True):
+        if kind != b"hash":
+            values[key,] = content
+            continue
+        fields = source.hscan_iter(key, count=BATCH)
+        while batch := {(key, field): value for field, value in itertools.islice(fields, FIELDS)}:
+            yield from copy(target, batch)
+    yield from copy(target, values)
+
+
+def copy(target: redis.Redis, values: dict[Name, object]) -> Iterator[Outcome]:
+    """Copies keys, or fields of one hash."""
+    counters = {}
+    for name, value in values.items():
+        if not (isinstance(value, bytes) and COUNTER.fullmatch(value)):
             reason = "it is gone" if value is None else "its value is no integer from 0 up"
-            yield key, "failed", reason
+            yield name, "failed", reason
+        elif len(name) == 2 and len(name[1]) > FIELD_BYTES_MAX:
+            yield name, "failed", "its name is too long"
+        else:
+            counters[name] = int(value)
+    if not counters:
+        return
 
+    key, *field = next(iter(counters))
+    if field:
+        # HSET changes all fields or none, so after a refusal each is sent on its own.
+        with contextlib.suppress(redis.ResponseError):
+            target.hset(key, mapping={name[1]: last for name, last in counters.items()})
+            yield from ((name, "copied", None) for name in counters)
+            return
+    yield from copy_each(target, counters, *(("HSET", "HGET") if field else ("SET", "GET")))
+
+
+def copy_each(
+    target: redis.Redis, counters: dict[Name, int], write: str, read: str
+) -> Iterator[Outcome]:
     refused = {}
-    for key, response in zip(
-        values, pipelined(target, [("SET", *pair) for pair in values.items()]), strict=True
-    ):
+    responses = pipelined(target, [(write, *name, last) for name, last in counters.items()])
+    for name, response in zip(counters, responses, strict=True):
         if isinstance(response, Exception):
-            refused[key] = response
+            refused[name] = response
         else:
-            yield key, "copied", None
+            yield name, "copied", None
 
-    # SET refuses a lower value, and a raise that it has already made.
-    for key, last in zip(
-        refused, pipelined(target, [("GET", key) for key in refused]), strict=True
-    ):
-        if isinstance(last, bytes) and int(last) >= values[key]:
-            yield key, "copied" if int(last) == values[key] else "ahead", None
+    # Tidemark refuses a lower value, and a raise that it has already made.
+    lasts = pipelined(target, [(read, *name) for name in refused])
+    for name, last in zip(refused, lasts, strict=True):
+        if isinstance(last, bytes) and int(last) >= counters[name]:
+            yield name, "copied" if int(last) == counters[name] else "ahead", None
         else:
-            yield key, "failed", refused[key]
+            yield name, "failed", refused[name]
 
 
 def main(source_url: str, target_url: str, pattern: str) -> int:
@@ -67,10 +103,10 @@ def main(source_url: str, target_url: str, pattern: str) -> int:
     keys = iter(dict.fromkeys(source.scan_iter(pattern, count=BATCH)))  # SCAN can repeat a key.
     counts: collections.Counter[str] = collections.Counter()
     while batch := list(itertools.islice(keys, BATCH)):
-        for key, outcome, reason in copy(source, target, batch):
+        for name, outcome, reason in copy_keys(source, target, batch):
             counts[outcome] += 1
             if reason:
-                print(f"not copied: {key.decode(errors='backslashreplace')}: {reason}")
+                print(f"not copied: {b' '.join(name).decode(errors='backslashreplace')}: {reason}")
     print(
         f"{counts['copied']} copied, {counts['ahead']} already higher, "
         f"{counts['failed']} not copied"

@@ -155,6 +155,7 @@ OneLeaderPerTerm == \A m, n \in leaders : term[m] = term[n] => m = n
 
 \* If the running nodes are a quorum by the best log among them, one of them can win an election.
 \* The exception is a best log that only a voter on its way out has: Ratis can't make it a candidate.
+\* LeavingVoter prevents that state. The model allows it, so that safety doesn't rest on that rule.
 Electable ==
   \A up \in SUBSET (Nodes \ waiting) :
     (\E m \in up : /\ IsPrefix(committed, log[m]) /\ IsQuorum(up, log[m]) /\ Lists(log[m], m)

@@ -60,6 +60,23 @@ test('a key is shown once, and can be rotated and revoked', async ({ page }) => 
   await expect(row).toHaveCount(0);
 });
 
+test('after a lost response, a key can rotate itself again', async ({ page }) => {
+  const body = { description: unique('Own'), grants: [{ role: 'admin' }] };
+  const { id, key } = await api<Key>('POST /v1/keys', body);
+  const old = key ?? '';
+  await api(`POST /v1/keys/${id}/rotate`, {}, old);
+
+  await open(page, `/keys?search=${id}`, old);
+  const buttons = rows(page, 'API keys').getByRole('button');
+  await expect(buttons).toHaveText(['Rotate']);
+  await buttons.click();
+  await answer(page, 'Rotate key', { 'The old secret works for': '1s' });
+  await takeSecret(page);
+
+  await expect(buttons).toHaveText(['Rotate', 'Revoke']);
+  await expect.poll(() => statusWith(old)).toBe(401);
+});
+
 test('an expired key is marked, and gets no new secret', async ({ page }) => {
   const body = { description: 'Brief', grants: [{ role: 'reader' }], expires_in: '1s' };
   const { id } = await api<Key>('POST /v1/keys', body);

@@ -86,6 +86,25 @@ test('orders that are imported as transactions keep their numbers', async ({ pag
   expect(await documentsOf(name)).toMatchObject([{ id: `${name}-0001`, transaction: `order-${name}` }]);
 });
 
+test('the import asks for the column of the numbers first, and then for the orders', async ({ page }) => {
+  const name = await newSequence('asked', { template: '{seq}' });
+  await open(page, `/documents/${name}/import`);
+  await upload(page, ['Order ID;Invoice ID', '11;1', '12;2']);
+  const numbers = field(page, "Which column has the documents' numbers?");
+  const orders = field(page, 'Which column has the orders?');
+  await expect(numbers).toHaveValue('');
+  await expect(orders).toHaveCount(0);
+  await numbers.selectOption({ label: 'Number is in the column “Invoice ID”' });
+  await button(page, 'Read the file this way').click();
+  await orders.selectOption({ label: 'Order or ref is in the column “Order ID”' });
+  await button(page, 'Read the file this way').click();
+  await page.getByRole('radio', { name: 'With a ref' }).check();
+  await button(page, 'Import…').click();
+  await answer(page, 'Import documents');
+  await expect(card(page, 'Result')).toContainText('The file was imported');
+  expect(await issue(name, '12')).toBe('2');
+});
+
 test('a refused file is fixed in place, previewed and imported', async ({ page }) => {
   const name = await newSequence('moved');
   await open(page, `/documents/${name}/import`);

@@ -4,6 +4,7 @@ import {
   card,
   expect,
   fact,
+  field,
   heading,
   link,
   open,
@@ -12,6 +13,7 @@ import {
   search,
   signIn,
   test,
+  visit,
 } from './support/console';
 
 test.beforeEach(({ page }) => open(page, '/search'));
@@ -22,6 +24,22 @@ test('an ID shows its kind and its time', async ({ page }) => {
   await search(page, ` ${id} `);
   await expect(fact(card(page, /uuid7/), 'Time in the ID')).toHaveText(
     created.toISOString().slice(0, 19).replace('T', ' '),
+  );
+});
+
+test('a new namespace of timestamps issues IDs that show their time', async ({ page }) => {
+  const name = unique('events');
+  await visit(page, '/namespaces');
+  await link(page, 'New namespace').click();
+  await field(page, 'Name').fill(name);
+  await field(page, 'Kind').selectOption('timestamp');
+  await button(page, 'Create namespace').click();
+  await expect(fact(page, 'Kind')).toHaveText('timestamp');
+
+  const { id } = await api<{ id: string }>('POST /generate', { namespace: name });
+  await search(page, id);
+  await expect(fact(card(page, /timestamp/), 'Time in the ID')).toHaveText(
+    new Date(Number(BigInt(id) >> 18n)).toISOString().slice(0, 19).replace('T', ' '),
   );
 });
 

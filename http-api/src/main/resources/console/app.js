@@ -36,7 +36,7 @@ async function start() {
   } catch (thrown) {
     const error = ApiError.of(thrown);
     if (error.status === 401 || error.status === 403) {
-      showSignIn(credential.get() ? error : undefined);
+      showSignIn(credential.get() || error.status === 403 ? error : undefined);
     } else {
       draw(waitingScreen(error));
       setTimeout(start, RETRY_MILLIS);
@@ -70,7 +70,7 @@ function closePage() {
   for (const dialog of document.querySelectorAll('dialog')) dialog.close();
 }
 
-/** @param {ApiError} [reason] why the last credential was refused */
+/** @param {ApiError} [reason] why the last credential, or a call without one, was refused */
 function showSignIn(reason) {
   const optional = session.caller !== null && !credential.get() && !reason;
   closePage();

@@ -93,6 +93,11 @@ export function withQuery(base, query) {
   return pairs.length === 0 ? base : `${base}?${pairs.join('&')}`;
 }
 
+/** Returns the header with which the repetition of a change gets the first response. */
+export function idempotencyHeader() {
+  return { 'Idempotency-Key': crypto.getRandomValues(new Uint32Array(4)).join('-') };
+}
+
 /** The tenant that a root key has switched to. It is in the URL, so that links keep it. */
 export function selectedTenant() {
   return new URLSearchParams(location.search).get('tenant');
@@ -136,6 +141,11 @@ export async function send(request, signal) {
     });
   }
   const error = new ApiError(response.status, await response.json().catch(() => ({})));
+  if (error.code === 'unknown_feature' && headers.has('Idempotency-Key')) {
+    // A cluster can't store the key before its upgrade is finished.
+    headers.delete('Idempotency-Key');
+    return send({ ...request, headers: Object.fromEntries(headers) }, signal);
+  }
   if (error.status === 401) dispatchEvent(new CustomEvent('unauthenticated', { detail: error }));
   throw error;
 }

@@ -3,8 +3,8 @@
 /** @import { Key, KeyPage, RevokedKey } from '#api' */
 /** @import { Page, Resource, View } from '../core/view.js' */
 import { html, nothing } from 'lit-html';
-import { credential, path } from '../core/api.js';
-import { askToSignIn, can, currentTenant, session } from '../core/session.js';
+import { credential, idempotencyHeader, path } from '../core/api.js';
+import { askToSignIn, can, currentTenant, session, signIn } from '../core/session.js';
 import { ask, inform, toast } from '../ui/dialog.js';
 import { filters } from '../ui/form.js';
 import { code, relativeTime, time } from '../ui/format.js';
@@ -52,9 +52,22 @@ export function keysPage(view) {
   const thenReload = (change) => () => change().then(list.reload);
 
   /** @param {Key} key */
+  const rotateButton = (key) =>
+    html`<button type="button" aria-label="Rotate ${key.id}" @click=${thenReload(() => rotate(key))}>Rotate</button>`;
+
+  /** @param {Key} key */
   const buttons = (key) => html`
-    ${mayRotate(key) ? html`<button type="button" aria-label="Rotate ${key.id}" @click=${thenReload(() => rotate(key))}>Rotate</button>` : nothing}
+    ${mayRotate(key) ? rotateButton(key) : nothing}
     ${isLastRoot(key) ? nothing : html`<button type="button" aria-label="Revoke ${key.id}" @click=${thenReload(() => revoke(key))}>Revoke</button>`}`;
+
+  /**
+   * After a lost response, the old secret can change no key, but can repeat its own rotation.
+   * @param {Key} key
+   */
+  function actions(key) {
+    if (isOwn(key) && key.new_secret_unused) return rotateButton(key);
+    return holdsKeys() && mayChange(key) ? buttons(key) : nothing;
+  }
 
   /**
    * Access control can't be enforced without a root key that never expires. Only a complete list shows the last one.
@@ -93,7 +106,7 @@ export function keysPage(view) {
               ['Created', (key) => time(key.created_at)],
               ['Hour of last use', (key) => time(key.last_used)],
               ['Expires', (key) => (key.expires_at ? relativeTime(key.expires_at) : 'never')],
-              ['Actions', (key) => (holdsKeys() && mayChange(key) ? buttons(key) : nothing), 'buttons'],
+              ['Actions', actions, 'buttons'],
             ],
           }),
         )}
@@ -127,11 +140,13 @@ function notEnforced(holdsKeys) {
  */
 function keysPermission(view) {
   const id = session.caller?.principal?.match(/^key:(.+)/)?.[1];
-  if (!id || !can('keys')) return () => false;
-  if (session.caller?.root || session.caller?.access === 'enforce') return () => true;
+  if (!id) return () => false;
+  if (session.caller?.root || session.caller?.access === 'enforce') return () => can('keys');
   /** @type {Resource<Key>} */
   const own = view.load({ path: path`/v1/keys/${id}` });
-  return () => Boolean(own.value?.grants.some(({ role, namespaces }) => role === 'admin' && namespaces?.includes('*')));
+  return () =>
+    can('keys') &&
+    Boolean(own.value?.grants.some(({ role, namespaces }) => role === 'admin' && namespaces?.includes('*')));
 }
 
 /** @param {Key} key */
@@ -166,7 +181,7 @@ function titleOf({ id, description }) {
 function nameCell(key) {
   return html`
     <strong><bdi>${key.description}</bdi></strong> ${isOwn(key) ? badge('you', 'info') : nothing}
-    ${key.expired ? badge('expired') : nothing}
+    ${key.expired ? badge('expired') : nothing} ${key.new_secret_unused ? badge('new secret unused') : nothing}
     <small>${code(key.id)}</small>
     ${key.warnings?.map((warning) => html`<small class="warning">${warning}</small>`)}`;
 }
@@ -180,6 +195,7 @@ function roles({ grants }) {
 }
 
 async function create() {
+  const headers = idempotencyHeader();
   /** @type {Key | undefined} */
   const key = await ask({
     title: 'New API key',
@@ -203,6 +219,7 @@ async function create() {
     request: ({ description, role, namespaces, expires_in }) => ({
       method: 'POST',
       path: '/v1/keys',
+      headers,
       body: {
         description,
         grants: [{ role, namespaces: namespaces ? namespaces.split(/[\s,;]+/).filter(Boolean) : null }],
@@ -215,6 +232,7 @@ async function create() {
 
 /** @param {Key} key */
 async function rotate(key) {
+  const headers = idempotencyHeader();
   /** @type {Key | undefined} */
   const rotated = await ask({
     title: `Rotate key ${titleOf(key)}?`,
@@ -230,9 +248,11 @@ async function rotate(key) {
     ],
     confirm: 'Rotate key',
     destructive: true,
-    request: ({ overlap }) => ({ method: 'POST', path: path`/v1/keys/${key.id}/rotate`, body: { overlap } }),
+    request: ({ overlap }) => ({ method: 'POST', path: path`/v1/keys/${key.id}/rotate`, headers, body: { overlap } }),
   });
   await showSecret(rotated);
+  // Using the new secret ends the old one's right to repeat the rotation.
+  if (rotated?.key && isOwn(key)) await signIn(rotated.key).catch(askToSignIn);
 }
 
 /** @param {Key} key */

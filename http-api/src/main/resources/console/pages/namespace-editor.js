@@ -17,7 +17,16 @@ import { previewedIds } from './namespace.js';
 import { isContinuable } from './register/frame.js';
 import { remindToContinue } from './register/reminder.js';
 import { saveWithRetention } from './retention.js';
-import { applicableFields, isFixed, PRESETS, patchOf, ruleOf, shownValue, valuesOfRule } from './rule-fields.js';
+import {
+  applicableFields,
+  isFixed,
+  isUnprinted,
+  PRESETS,
+  patchOf,
+  ruleOf,
+  shownValue,
+  valuesOfRule,
+} from './rule-fields.js';
 
 const TYPING_PAUSE_MILLIS = 250;
 
@@ -149,7 +158,7 @@ class Editor {
       html`
         <p class="muted">
           ${stored?.frozen ? 'These' : `${when}, these`} settings can't change, because an ID could then repeat.
-          ${sequence ? html`The template can change only in safe ways, such as from ${code('{seq:4}')} to ${code('{seq:4+}')}.` : nothing}
+          ${sequence && !isUnprinted(values) ? html`The template can change only in safe ways, such as from ${code('{seq:4}')} to ${code('{seq:4+}')}.` : nothing}
         </p>
         ${facts(Object.fromEntries(fields.map((each) => [each.label, shownValue(each, values)])))}`,
     );

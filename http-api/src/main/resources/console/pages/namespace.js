@@ -12,6 +12,8 @@ import { card, copyable, facts, loaded, notice } from '../ui/parts.js';
 import { deletedUrl, exhaustion, kindOf, rateOf } from './namespaces.js';
 import { isContinuable } from './register/frame.js';
 import { retentionNotice } from './retention.js';
+import { isUnprinted } from './rule-fields.js';
+import { seriesCard } from './series.js';
 
 const REFRESH_MILLIS = 5000;
 
@@ -29,8 +31,22 @@ const DELETED_NAME = /^this name was deleted/;
 export function namespacePage(view, name) {
   /** @type {Resource<Namespace>} */
   const namespace = view.load({ path: path`/v1/namespaces/${name}` }, { every: REFRESH_MILLIS });
+  /** Loaded once the rule turns out to have unprinted series. @type {(() => unknown) | undefined} */
+  let series;
   /** @type {Resource<Preview>} */
   const preview = view.load({ method: 'POST', path: path`/v1/namespaces/${name}/preview` });
+
+  /** @param {Namespace} value */
+  function columns(value) {
+    const settings = html`${card('Rule', rule(value))}${howToUse(value, preview.reload)}`;
+    if (isUnprinted(value)) {
+      series ??= seriesCard(view, name);
+      return html`${series()}<div class="stack">${settings}</div>`;
+    }
+    const examples = loaded(preview, (shown) => previewedIds(shown, value));
+    return html`<div class="stack">${usage(value)}${settings}</div>${card('Preview', examples)}`;
+  }
+
   return {
     title: name,
     actions: () => (namespace.value ? actions(namespace.value) : nothing),
@@ -39,15 +55,9 @@ export function namespacePage(view, name) {
         namespace,
         (value) => html`
           ${value.description ? html`<p class="muted">${value.description}</p>` : nothing}
-          ${value.held ? notice('bad', 'On hold after a restore', html`It issues nothing until you run ${code(`tidemark namespace resume ${name}`)}.`) : nothing}
+          ${value.held ? notice('bad', 'On hold after a restore', html`It issues nothing until you import what it issued after the backup, and run ${code(`tidemark namespace resume ${name}`)}.`) : nothing}
           ${retentionNotice(value)}
-          <div class="columns wide-first">
-            <div class="stack">${usage(value)}${card('Rule', rule(value))}${howToUse(value, preview.reload)}</div>
-            ${card(
-              'Preview',
-              loaded(preview, (shown) => previewedIds(shown, value)),
-            )}
-          </div>`,
+          <div class="columns wide-first">${columns(value)}</div>`,
       ),
   };
 }
@@ -55,7 +65,9 @@ export function namespacePage(view, name) {
 /** @param {Namespace} namespace */
 function actions(namespace) {
   const { name } = namespace;
-  const documents = html`<a class="button" href=${href(path`/documents/${name}`)}>Documents</a>`;
+  const documents = isUnprinted(namespace)
+    ? nothing
+    : html`<a class="button" href=${href(path`/documents/${name}`)}>Documents</a>`;
   if (!can('manage', name)) return documents;
   const permanent = name === 'default' && currentTenant() === 'default';
   return html`
@@ -65,10 +77,14 @@ function actions(namespace) {
 }
 
 /** @param {Namespace} namespace */
-async function remove({ name, generation }) {
+async function remove(namespace) {
+  const { name, generation } = namespace;
+  const documents = isUnprinted(namespace)
+    ? ''
+    : 'Its documents and gaps disappear from the register and from the search.';
   const deleted = await ask({
     title: `Delete namespace ${name}?`,
-    text: `Applications can no longer get IDs from it. Its documents and gaps disappear from the register and from the search.
+    text: `Applications can no longer get IDs from it. ${documents}
       Nothing is erased: you can undelete it under Namespaces, Deleted.`,
     fields: [{ name: 'typed', label: 'Type its name to confirm', required: true }],
     confirm: 'Delete namespace',
@@ -123,7 +139,7 @@ function rule(namespace) {
       layout && `${layout.time_bits} time, ${layout.worker_bits} worker and ${layout.sequence_bits} sequence bits`,
     Epoch: time(layout?.epoch),
     Workers: namespace.workers,
-    'Documents kept': namespace.retention ?? 'for ever',
+    'Documents kept': isUnprinted(namespace) ? null : (namespace.retention ?? 'for ever'),
     Labels: labels.length === 0 ? null : labels,
   });
 }
@@ -132,7 +148,8 @@ function rule(namespace) {
  * @param {Namespace} namespace
  * @param {() => void} reload
  */
-function howToUse({ name, mode, frozen, series_counter: hasSeries, allowed_series: allowed }, reload) {
+function howToUse(namespace, reload) {
+  const { name, mode, frozen, series_counter: hasSeries, allowed_series: allowed } = namespace;
   if (!can('issue', name)) return nothing;
   const gapless = mode === 'gapless';
   const body = {
@@ -140,7 +157,8 @@ function howToUse({ name, mode, frozen, series_counter: hasSeries, allowed_serie
     ref: gapless ? 'YOUR_ORDER' : undefined,
     series: hasSeries ? (allowed?.[0] ?? 'SERIES') : undefined,
   };
-  const request = { method: 'POST', path: '/generate', body };
+  const headers = isUnprinted(namespace) ? { 'Idempotency-Key': 'YOUR_MESSAGE' } : undefined;
+  const request = { method: 'POST', path: '/generate', headers, body };
 
   async function tryIt() {
     /** @type {Generated | undefined} */

@@ -129,7 +129,8 @@ export function nameCell({ name, description, held }, page) {
 }
 
 /** @param {Namespace} namespace */
-export function kindOf({ kind, mode, reset }) {
+export function kindOf({ kind, mode, reset, series_counter: counter }) {
+  if (counter === 'unprinted') return `${kind} · unprinted series`;
   return [kind, mode, reset === 'none' ? null : reset].filter(Boolean).join(' · ');
 }
 

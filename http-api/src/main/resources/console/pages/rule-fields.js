@@ -16,6 +16,7 @@ const KINDS = [
   'typeid',
   'snowflake',
   'snowflake53',
+  'timestamp',
   'ksuid',
   'nanoid',
   'objectid',
@@ -23,10 +24,14 @@ const KINDS = [
 
 /** @param {FormValues} values */
 const sequence = (values) => values.kind === 'sequence';
+/** @param {{ kind?: string, series_counter?: string | null }} rule a stored one, or a form's values */
+export const isUnprinted = ({ kind, series_counter: counter }) => kind === 'sequence' && counter === 'unprinted';
+/** Whether it is a sequence with a choice of mode and format. @param {FormValues} values */
+const formatted = (values) => sequence(values) && !isUnprinted(values);
 /** @param {FormValues} values */
-const resets = (values) => sequence(values) && values.reset !== 'none';
+const resets = (values) => formatted(values) && values.reset !== 'none';
 /** @param {FormValues} values */
-const hasSeries = (values) => sequence(values) && values.template?.includes('{series}');
+const hasSeries = (values) => formatted(values) && values.template?.includes('{series}');
 
 /** @type {RuleField[]} */
 const FIELDS = [
@@ -39,20 +44,20 @@ const FIELDS = [
       ['monotonic', 'Monotonic: always increasing'],
       ['gapless', 'Gapless: every gap has a reason'],
     ],
-    applies: sequence,
+    applies: formatted,
     frozen: true,
   },
   {
     name: 'template',
     label: 'Template',
     hint: 'Text with {seq:6}, {date:yyyy}, {series} or {check:luhn}. Leave it empty for plain numbers.',
-    applies: sequence,
+    applies: formatted,
   },
   {
     name: 'reset',
     label: 'Restart counting',
     options: [['none', 'never'], 'yearly', 'quarterly', 'monthly', 'weekly', 'daily', 'hourly'],
-    applies: sequence,
+    applies: formatted,
     frozen: true,
   },
   {
@@ -61,7 +66,7 @@ const FIELDS = [
     placeholder: 'UTC',
     suggestions: Intl.supportedValuesOf('timeZone'),
     hint: 'Decides on which day a document is dated. Permanent once it is in use.',
-    applies: sequence,
+    applies: formatted,
     frozen: true,
   },
   {
@@ -69,6 +74,14 @@ const FIELDS = [
     label: 'Counter of each series',
     options: ['separate', 'shared'],
     applies: hasSeries,
+    frozen: true,
+  },
+  // A preset chooses this.
+  {
+    name: 'series_counter',
+    label: 'Counter of each series',
+    options: ['unprinted'],
+    applies: isUnprinted,
     frozen: true,
   },
   {
@@ -116,7 +129,7 @@ const FIELDS = [
     label: 'Longest ID',
     placeholder: 'no limit',
     hint: 'In characters. A longer ID is refused.',
-    applies: sequence,
+    applies: formatted,
     advanced: true,
   },
   { name: 'year_starts', label: 'Year starts on', placeholder: '01-01', applies: resets, frozen: true, advanced: true },
@@ -130,7 +143,13 @@ const FIELDS = [
     frozen: true,
     advanced: true,
   },
-  { name: 'retention', label: 'Keep documents for', placeholder: 'for ever, or such as 10y', advanced: true },
+  {
+    name: 'retention',
+    label: 'Keep documents for',
+    placeholder: 'for ever, or such as 10y',
+    applies: (values) => !isUnprinted(values),
+    advanced: true,
+  },
   { name: 'labels', label: 'Labels', type: 'lines', hint: 'One name=value per line.', advanced: true },
 ];
 
@@ -172,6 +191,12 @@ export const PRESETS = [
     summary: 'A UUID that sorts by time. The fastest.',
     example: 'customers',
     values: { kind: 'uuid7', mode: 'range', reset: 'none' },
+  },
+  {
+    name: 'Counter for each entity',
+    summary: 'Every conversation or account counts from 1.',
+    example: 'chat',
+    values: { kind: 'sequence', series_counter: 'unprinted', mode: 'monotonic', reset: 'none' },
   },
   {
     name: 'Something else',

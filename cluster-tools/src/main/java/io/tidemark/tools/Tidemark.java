@@ -31,6 +31,7 @@ import io.tidemark.tools.kubernetes.KubernetesCommand;
 import io.tidemark.tools.lease.LeaseCommand;
 import io.tidemark.tools.namespace.GapsCommand;
 import io.tidemark.tools.namespace.NamespaceCommand;
+import io.tidemark.tools.namespace.SeriesCommand;
 import io.tidemark.tools.ship.ShipCommand;
 import io.tidemark.tools.snapshot.SnapshotCommand;
 import io.tidemark.tools.tenant.TenantCommand;
@@ -165,6 +166,7 @@ public final class Tidemark implements Runnable {
       case "kubernetes" -> new KubernetesCommand();
       case "encryption" -> new EncryptionCommand();
       case "namespace" -> new NamespaceCommand();
+      case "series" -> new SeriesCommand();
       case "access" -> new AccessCommand();
       case "whoami" -> new WhoamiCommand();
       case "key" -> new ApiKeyCommand();

@@ -124,6 +124,13 @@ final class TrainCommand implements Callable<Integer> {
     call(client, "PUT", "/v1/namespaces/train", "{\"kind\":\"sequence\"}");
     call(client, "PUT", "/v1/namespaces/orderly", "{\"kind\":\"sequence\",\"mode\":\"monotonic\"}");
     call(client, "PUT", "/v1/namespaces/invoices", "{\"kind\":\"sequence\",\"mode\":\"gapless\"}");
+    // Timestamps take the path of a busy counter, which training is too short to reach.
+    call(client, "PUT", "/v1/namespaces/clock", "{\"kind\":\"timestamp\"}");
+    call(
+        client,
+        "PUT",
+        "/v1/namespaces/inbox",
+        "{\"kind\":\"sequence\",\"series_counter\":\"unprinted\"}");
     for (int i = 0; i < ROUNDS; i++) {
       for (String format : List.of("uuid7", "uuid4", "ulid", "snowflake")) {
         call(client, "POST", "/generate", "{\"format\":\"%s\",\"count\":10}".formatted(format));
@@ -131,6 +138,8 @@ final class TrainCommand implements Callable<Integer> {
       call(client, "POST", "/generate", "{}");
       call(client, "POST", "/generate", "{\"namespace\":\"train\"}");
       call(client, "POST", "/generate", "{\"namespace\":\"orderly\"}");
+      call(client, "POST", "/generate", "{\"namespace\":\"clock\"}");
+      call(client, "POST", "/generate", "{\"namespace\":\"inbox\",\"series\":\"ann\"}");
       call(client, "POST", "/generate", "{\"namespace\":\"nowhere\"}");
       trainDocuments(client, UUID.randomUUID().toString());
     }

@@ -61,6 +61,7 @@ final class LayeringTest {
           "access",
           "namespace",
           "line",
+          "series",
           "document",
           "compensation",
           "transaction",
@@ -316,7 +317,10 @@ final class LayeringTest {
     }
     for (JavaPackage each :
         Stream.concat(Stream.of(core), core.getSubpackages().stream()).toList()) {
-      long files = each.getClasses().stream().filter(JavaClass::isTopLevelClass).count();
+      long files =
+          each.getClasses().stream()
+              .filter(type -> type.isTopLevelClass() && !type.isArray())
+              .count();
       assertTrue(files <= FILES_MAX, each.getName() + " has " + files + " files");
     }
   }

@@ -51,8 +51,8 @@ record SourceAdvice(String file, String message, String command) {
   private static final Pattern NO_COMMAND =
       Pattern.compile(
           "tidemark (command|witness|skips|checkpoint|restore 4|exact restore|opaque sequence|log"
-              + " entry|row|backup (key id|content)|key wrap|(api|signing) key id)\\b.*|tidemark"
-              + " snapshot");
+              + " entry|row|backup (key id|content)|key wrap|(api|signing) key id|api key"
+              + " secret)\\b.*|tidemark snapshot");
 
   /** Returns the advice in the main sources of some modules, except for their help texts. */
   static List<SourceAdvice> in(List<String> modules) throws IOException {

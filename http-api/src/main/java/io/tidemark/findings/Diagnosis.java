@@ -293,9 +293,10 @@ public final class Diagnosis {
           Severity.WARNING,
           "peers",
           member.name(),
-          "Node %s has no record of its cluster outside its data directory, so it could form a second cluster if its disk isn't mounted: %s"
+          "Node %s has no reliable record outside its data directory, so it could repeat IDs if its disk isn't mounted or is rolled back: %s"
               .formatted(member.name(), member.recordFault()),
-          "Set its cluster_id_file to a file on another disk that it can write, and restart it");
+          "Give it a lasting state directory on another disk: set XDG_STATE_HOME, or mount a volume"
+              + " at /var/lib/tidemark-state in a container. Then restart it");
     }
   }
 

@@ -280,7 +280,7 @@ public final class HttpServer {
         entry("micronaut.server.port", boundPort),
         // ForeignPages decides which web pages may call, on every address.
         entry("micronaut.server.cors.localhost-pass-through", true),
-        // A proxy on this machine passes on its public name.
+        // ReboundPages checks the Host of browsers. Programs and proxies may use any name.
         entry("micronaut.server.loopback-host-check", false),
         entry(tls + "enabled", encrypted),
         entry(tls + "port", boundPort),

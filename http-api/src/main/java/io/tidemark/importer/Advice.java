@@ -13,13 +13,12 @@ import java.util.stream.Collectors;
 /**
  * What to tell the user about a file with problems.
  *
- * @param options they were tried, and solve all problems; empty if the file must be corrected
+ * @param options they were tried, and solve all problems; empty if the file must be corrected. The
+ *     choice of the sheet or of the IDs' column comes alone, because all others depend on it
  */
 public record Advice(List<RowProblem> problems, List<SuggestedOption> options) {
 
-  /**
-   * One option can uncover the need for another: the sheet, its columns, their words, and so on.
-   */
+  /** One option can uncover the need for another: a column, its words, and so on. */
   private static final int TRIALS_MAX = 6;
 
   /** Checks the file with other options, without writing anything. */
@@ -29,6 +28,9 @@ public record Advice(List<RowProblem> problems, List<SuggestedOption> options) {
 
   /** Adds the problems' remedies to the options until none is left. */
   public static Advice find(FileFindings first, FileOptions given, Trial trial) throws IOException {
+    if (first.layout().columns().isEmpty()) {
+      return new Advice(first.problems(), first.remedies());
+    }
     List<SuggestedOption> added = new ArrayList<>();
     FileOptions options = given;
     FileFindings latest = first;

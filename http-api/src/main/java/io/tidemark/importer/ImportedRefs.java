@@ -5,6 +5,7 @@ import io.tidemark.importer.document.DocumentFile;
 import io.tidemark.importer.document.DocumentRow;
 import io.tidemark.importer.document.FileFindings;
 import io.tidemark.importer.document.FileOptions;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -21,7 +22,8 @@ final class ImportedRefs {
 
   /** Returns the rows without repeated refs, and records which of those are problems. */
   static List<DocumentRow> check(
-      Collection<DocumentRow> rows, DocumentFile file, FileOptions options, FileFindings findings) {
+      Collection<DocumentRow> rows, DocumentFile file, FileOptions options, FileFindings findings)
+      throws IOException {
     if (!options.allowsMissingRefs() && !file.isExport()) {
       reportMissing(rows, file, options, findings);
     }
@@ -48,7 +50,8 @@ final class ImportedRefs {
   }
 
   private static void reportMissing(
-      Collection<DocumentRow> rows, DocumentFile file, FileOptions options, FileFindings findings) {
+      Collection<DocumentRow> rows, DocumentFile file, FileOptions options, FileFindings findings)
+      throws IOException {
     List<DocumentRow> missing =
         rows.stream().filter(row -> row.ref().isEmpty() && row.transaction().isEmpty()).toList();
     if (missing.isEmpty()) {

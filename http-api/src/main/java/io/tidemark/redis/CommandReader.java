@@ -2,6 +2,7 @@ package io.tidemark.redis;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -41,15 +42,14 @@ final class CommandReader {
     while (in.readableBytes() >= bytesNeeded) {
       at = in.readerIndex();
       bytesNeeded = in.readableBytes() + 1;
-      boolean inline = in.getByte(at) != '*';
-      List<byte[]> words = inline ? line(in) : array(in);
+      List<byte[]> words = in.getByte(at) == '*' ? array(in) : line(in);
       if (words == null) {
         return null;
       }
       in.readerIndex(at);
       bytesNeeded = 1;
       if (!words.isEmpty()) { // An empty command is skipped without a response.
-        return new RedisCommand(words, inline);
+        return new RedisCommand(words);
       }
     }
     return null;
@@ -105,7 +105,8 @@ final class CommandReader {
         at = i + LINE_END_LENGTH;
         return value;
       }
-      if (next < '0' || next > '9' || i - at > DIGITS_MAX) {
+      boolean afterLeadingZero = value == 0 && i > at + 1;
+      if (next < '0' || next > '9' || afterLeadingZero || i - at > DIGITS_MAX) {
         break;
       }
       value = value * 10 + next - '0';
@@ -129,24 +130,16 @@ final class CommandReader {
     if (end < 0) {
       return null;
     }
-    List<byte[]> words = new ArrayList<>();
-    int begin = at;
-    for (int i = at; i <= end; i++) {
-      if (isSpace(in.getByte(i))) {
-        if (i > begin) {
-          words.add(ByteBufUtil.getBytes(in, begin, i - begin, true));
-        }
-        begin = i + 1;
-      }
+    String line = in.toString(at, end - at, StandardCharsets.ISO_8859_1);
+    if (line.indexOf(0) >= 0) { // Redis would wait for the end of this line forever.
+      throw new MalformedCommandException(
+          "an inline request has a zero byte; send UTF-8, not UTF-16");
     }
+    List<byte[]> words = InlineWords.of(line);
     if (words.size() > WORDS_MAX) {
       throw new MalformedCommandException("too many words in an inline request");
     }
     at = end + 1;
     return words;
-  }
-
-  private static boolean isSpace(byte letter) {
-    return letter == ' ' || letter == '\t' || letter == '\r' || letter == '\n';
   }
 }

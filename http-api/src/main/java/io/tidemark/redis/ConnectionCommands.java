@@ -9,11 +9,15 @@ import io.tidemark.node.service.request.Caller;
 import io.tidemark.node.service.request.Credential;
 import io.tidemark.node.service.request.Problem;
 import io.tidemark.node.service.request.Result;
-import java.util.Locale;
+import java.net.SocketAddress;
 import java.util.Objects;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Handles the handshake, authentication and server information commands. Shared by all connections.
@@ -23,11 +27,16 @@ final class ConnectionCommands {
   /** The Redis version reported to clients. Some clients refuse to work without one. */
   static final String REDIS_VERSION = "7.2.0";
 
+  private static final Logger LOG = LoggerFactory.getLogger(ConnectionCommands.class);
+
   private static final String SYNTAX_ERROR = "ERR syntax error";
+  private static final String NO_DATABASE = "ERR DB index is out of range: ";
+  private static final String USE_TENANT = "; use a tenant's API key for a separate keyspace";
 
   private final NodeServices node;
   private final WaitingRequests waiting;
   private final CommandLog commandLog;
+  private final AtomicBoolean clusterClientLogged = new AtomicBoolean();
 
   ConnectionCommands(NodeServices node, WaitingRequests waiting, CommandLog commandLog) {
     this.node = node;
@@ -53,26 +62,13 @@ final class ConnectionCommands {
       }
       case PING, ECHO -> checkHealth(session, command, out);
       case SELECT -> {
-        if (command.wordEquals(1, "0")) {
-          out.simpleString("OK");
-        } else {
-          out.error(
-              "ERR DB index is out of range: there is only 0; use a tenant's API key for a"
-                  + " separate keyspace");
-        }
+        session.setWantsOtherDatabase(false);
+        out.simpleString("OK");
       }
       case CLIENT -> client(session, command, out);
       case INFO -> out.text(info());
       case COMMAND -> commandInfo(command, out);
-      case CONFIG -> {
-        if (command.wordEquals(1, "GET")) {
-          out.map(0);
-        } else {
-          out.error(
-              "ERR a node is configured by its flags, environment variables and"
-                  + " configuration file");
-        }
-      }
+      case CONFIG -> config(command, out);
       case RESET -> {
         session.reset();
         out.simpleString("RESET");
@@ -84,6 +80,56 @@ final class ConnectionCommands {
       default -> throw new IllegalArgumentException(verb + " is about a key");
     }
     return null;
+  }
+
+  /**
+   * Refuses a command before it runs or is queued. Some clients ignore the refusal of another
+   * database, and would count in database 0, so their keys are refused too.
+   */
+  static void check(Session session, Verb verb, RedisCommand command)
+      throws RefusedCommandException {
+    if (verb == Verb.SELECT && !command.wordEquals(1, "0")) {
+      throw new RefusedCommandException(NO_DATABASE + "there is only 0" + USE_TENANT);
+    }
+    if ((verb.isKeyCommand() || verb.isHashCommand()) && session.wantsOtherDatabase()) {
+      throw new RefusedCommandException(
+          NO_DATABASE + "this connection's SELECT was refused, so send SELECT 0" + USE_TENANT);
+    }
+    if (verb == Verb.CLIENT || verb == Verb.CONFIG) {
+      checkSubcommand(verb, command);
+    }
+  }
+
+  private static void checkSubcommand(Verb verb, RedisCommand command)
+      throws RefusedCommandException {
+    int arguments = command.size() - 2;
+    boolean fits =
+        switch (verb + " " + command.keyword(1)) {
+          case "CLIENT GETNAME", "CLIENT ID" -> arguments == 0;
+          case "CLIENT SETNAME" -> arguments == 1;
+          case "CLIENT SETINFO", "CONFIG GET" -> arguments > 0;
+          default ->
+              throw new RefusedCommandException(
+                  verb == Verb.CLIENT
+                      ? "ERR unknown subcommand; there are CLIENT SETNAME, GETNAME, SETINFO and ID"
+                      : "ERR unknown subcommand; a node is configured by its flags, environment"
+                          + " variables and configuration file");
+        };
+    if (!fits) {
+      throw new RefusedCommandException(verb.arityError());
+    }
+  }
+
+  /** Clients read {@code databases} to refuse another database themselves. */
+  private static void config(RedisCommand command, RespWriter out) {
+    if (IntStream.range(2, command.size())
+        .anyMatch(i -> command.wordEquals(i, "DATABASES") || command.wordEquals(i, "*"))) {
+      out.map(1);
+      out.text("databases");
+      out.text("1");
+    } else {
+      out.map(0);
+    }
   }
 
   /**
@@ -99,6 +145,16 @@ final class ConnectionCommands {
       out.text(command.bytes(1));
     } else {
       out.simpleString("PONG");
+    }
+  }
+
+  /** Logs the first client in cluster mode, because some hide the error and report a timeout. */
+  void noteClusterClient(SocketAddress from) {
+    if (!clusterClientLogged.getAndSet(true)) {
+      LOG.warn(
+          "the Redis client at {} sent CLUSTER, but there is no cluster mode; if it can't connect,"
+              + " configure it for a single server",
+          from);
     }
   }
 
@@ -235,10 +291,14 @@ final class ConnectionCommands {
   }
 
   private static void client(Session session, RedisCommand command, RespWriter out) {
-    switch (command.text(1).toUpperCase(Locale.ROOT)) {
+    switch (command.keyword(1)) {
       case "SETNAME" -> {
-        session.setName(command.size() > 2 ? command.text(2) : "");
-        out.simpleString("OK");
+        if (command.text(2).chars().allMatch(c -> c >= '!' && c <= '~')) {
+          session.setName(command.text(2));
+          out.simpleString("OK");
+        } else {
+          out.error("ERR Client names cannot contain spaces, newlines or special characters.");
+        }
       }
       case "GETNAME" -> {
         if (session.name().isEmpty()) {
@@ -247,10 +307,8 @@ final class ConnectionCommands {
           out.text(session.name());
         }
       }
-      case "SETINFO" -> out.simpleString("OK");
       case "ID" -> out.number(session.id());
-      default ->
-          out.error("ERR unknown subcommand; there are CLIENT SETNAME, GETNAME, SETINFO and ID");
+      default -> out.simpleString("OK"); // SETINFO
     }
   }
 
@@ -280,6 +338,8 @@ final class ConnectionCommands {
     # Replication
     role:master
     connected_slaves:0
+    # Cluster
+    cluster_enabled:0
     """
         .formatted(REDIS_VERSION, serves ? 0 : 1)
         .replace("\n", "\r\n");

@@ -2,18 +2,19 @@ package io.tidemark.redis;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
+import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelFutureListener;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.channel.socket.ChannelInputShutdownEvent;
 import io.netty.handler.codec.ByteToMessageDecoder;
 import io.netty.handler.codec.DecoderException;
+import io.netty.handler.ssl.SslCloseCompletionEvent;
 import io.netty.handler.timeout.IdleStateEvent;
-import io.tidemark.core.value.NamespaceName;
 import io.tidemark.http.capacity.BatchTurns;
 import io.tidemark.http.capacity.ClientConnection;
 import io.tidemark.http.edge.AccessLog;
 import java.io.IOException;
-import java.util.List;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -24,13 +25,15 @@ import org.slf4j.LoggerFactory;
  * Serves the commands of one connection.
  *
  * <ol>
- *   <li>Commands run one at a time, as in Redis. Consecutive {@code INCR} commands for the same key
- *       are batched into one request, and consecutive {@code SET} commands or increments for
- *       different keys wait together.
+ *   <li>Commands run one at a time, as in Redis. Consecutive increments run together ({@link
+ *       IncrementPipeline}), and so do consecutive reads or {@code SET}s ({@link CommandGroup}),
+ *       and such commands about hashes ({@link HashGroup}).
  *   <li>Nothing blocks. Reading pauses while input queues behind a waiting command, or the client
  *       is not reading.
  *   <li>A large {@code INCRBY} may have to wait for its {@linkplain BatchTurns turn}.
  *   <li>The responses to one read are sent with one flush.
+ *   <li>A client that closes only its sending side gets the responses to all that it has sent. With
+ *       TLS its commands run too, but BoringSSL closes both directions.
  * </ol>
  */
 final class ConnectionHandler extends ChannelInboundHandlerAdapter {
@@ -58,9 +61,6 @@ final class ConnectionHandler extends ChannelInboundHandlerAdapter {
   private @Nullable ByteBuf responses;
   private @Nullable IncrementBatch increase;
 
-  /** The responses to commands that were started early. They follow the current command's. */
-  private @Nullable CompletionStage<Consumer<RespWriter>> following;
-
   private @Nullable ClientConnection connection;
   private @Nullable BatchTurns turns;
   private BatchTurns.@Nullable Ticket ticket;
@@ -68,6 +68,8 @@ final class ConnectionHandler extends ChannelInboundHandlerAdapter {
   private boolean chargedRunning;
   private boolean proceeding;
   private boolean waiting;
+  private boolean inputEnded;
+  private boolean outputEnded;
   private boolean ended;
 
   ConnectionHandler(
@@ -116,17 +118,28 @@ final class ConnectionHandler extends ChannelInboundHandlerAdapter {
     }
   }
 
-  /**
-   * Closes an idle connection if it is in the middle of a command, not reading, or not
-   * authenticated. Otherwise it may stay idle, as pooled connections do.
-   */
   @Override
   public void userEventTriggered(ChannelHandlerContext context, Object event) {
-    boolean stuck =
-        received != null || !context.channel().isWritable() || session.needsAuthentication();
-    if (event instanceof IdleStateEvent && !waiting && stuck) {
+    boolean tlsClosed = event instanceof SslCloseCompletionEvent close && close.isSuccess();
+    if (tlsClosed || event instanceof ChannelInputShutdownEvent) {
+      inputEnded = true;
+      outputEnded |= tlsClosed;
+      proceed(context);
+      send(context);
+    } else if (event instanceof IdleStateEvent && !waiting && isStuck(context)) {
       var _ = context.close();
     }
+  }
+
+  /**
+   * Returns whether an idle client is in the middle of a command, not reading, or not
+   * authenticated. Otherwise it may stay idle, as pooled connections do.
+   */
+  private boolean isStuck(ChannelHandlerContext context) {
+    return received != null
+        || ended
+        || !context.channel().isWritable()
+        || session.needsAuthentication();
   }
 
   @Override
@@ -214,10 +227,10 @@ final class ConnectionHandler extends ChannelInboundHandlerAdapter {
       IncrementBatch batch = increase;
       if (batch != null && batch.commands() > 0) {
         increment(context, batch);
-      } else if (following != null) {
-        await(context, following);
-        following = null;
       } else if (!takeCommand(context)) {
+        if (inputEnded) {
+          finishInput(context);
+        }
         break;
       }
       ByteBuf written = responses;
@@ -227,11 +240,18 @@ final class ConnectionHandler extends ChannelInboundHandlerAdapter {
     }
   }
 
+  /** A command that was cut off doesn't run: {@code SET key 48} may have been meant as 48211. */
+  private void finishInput(ChannelHandlerContext context) {
+    if (received != null && received.isReadable()) {
+      out(context).error("ERR Protocol error: the last command is incomplete or has no line end");
+    }
+    session.closeAfterResponse();
+  }
+
   private void increment(ChannelHandlerContext context, IncrementBatch batch) {
     if (turns == null || turns.mayRun(batch.by())) {
-      await(context, increaseCommands.handle(session, batch, out(context)));
-      if (waiting) {
-        startFollowing(batch.name(), Lookahead.SMALL_INCREMENTS);
+      if (!increaseCommands.fromMemory(session, batch, out(context))) {
+        await(context, startIncrements(context, batch));
       }
       return;
     }
@@ -242,16 +262,16 @@ final class ConnectionHandler extends ChannelInboundHandlerAdapter {
             inTime -> resume(context, out -> incrementInTurn(context, batch, inTime, out)));
   }
 
-  /**
-   * Starts the commands for other keys that directly follow a waiting one, so that they share its
-   * wait.
-   */
-  private void startFollowing(NamespaceName running, Lookahead kind) {
+  /** Starts a batch that must wait, with the increments that directly follow it. */
+  private CompletionStage<Consumer<RespWriter>> startIncrements(
+      ChannelHandlerContext context, IncrementBatch batch) {
     ByteBuf in = received;
-    if (in != null && in.isReadable() && following == null) {
-      List<RedisKeyRequest> requests = kind.take(in, running, keyCommands.togetherMax() - 1);
-      following = requests.isEmpty() ? null : keyCommands.handleTogether(session, requests);
+    if (in == null || !in.isReadable() || batch.by() > BatchTurns.SMALL_COUNT_MAX) {
+      return increaseCommands.start(session, batch);
     }
+    var pipeline = new IncrementPipeline(session, increaseCommands, context.executor(), batch);
+    Lookahead.take(in, keyCommands.togetherMax() - 1, pipeline::add);
+    return pipeline.run();
   }
 
   private void incrementInTurn(
@@ -266,19 +286,25 @@ final class ConnectionHandler extends ChannelInboundHandlerAdapter {
 
   /** Returns whether the connection is closing, and every command that was started is answered. */
   private boolean isFinished() {
-    return session.isClosing() && !waiting && following == null;
+    return session.isClosing() && !waiting;
   }
 
   private void send(ChannelHandlerContext context) {
     ByteBuf written = responses;
-    if (written == null || !written.isReadable()) {
-      return;
+    if (written != null && outputEnded) {
+      written.clear();
     }
-    responses = null;
-    if (isFinished()) {
+    // If the client has closed both sides, a write would reset the connection before the rest ran.
+    int bytesMin = inputEnded ? BUFFERED_BYTES_MAX : 1;
+    if (isFinished() && !ended) {
       ended = true;
-      var _ = context.writeAndFlush(written).addListener(ChannelFutureListener.CLOSE);
-    } else {
+      responses = null;
+      var _ =
+          context
+              .writeAndFlush(written == null ? Unpooled.EMPTY_BUFFER : written)
+              .addListener(ChannelFutureListener.CLOSE);
+    } else if (written != null && written.readableBytes() >= bytesMin) {
+      responses = null;
       var _ = context.writeAndFlush(written, context.voidPromise());
     }
   }
@@ -311,11 +337,15 @@ final class ConnectionHandler extends ChannelInboundHandlerAdapter {
       return false;
     }
     Verb verb = Verb.named(command.name());
+    if (verb == Verb.SELECT && !command.wordEquals(1, "0")) {
+      session.setWantsOtherDatabase(true); // Whichever error it gets, the client may go on.
+    }
     if (verb == null) {
       transactions.refuse(null, Verb.unknown(command.name()), out(context));
-      if (command.isInline()) {
-        session.closeAfterResponse(); // This may be HTTP, whose remaining lines must not run as
-        // commands.
+      if (Verb.isHttp(command.name())) {
+        session.closeAfterResponse();
+      } else if (command.name().equals("CLUSTER")) {
+        connectionCommands.noteClusterClient(context.channel().remoteAddress());
       }
     } else if (!verb.takes(command.size())) {
       transactions.refuse(verb, verb.arityError(), out(context));
@@ -337,20 +367,24 @@ final class ConnectionHandler extends ChannelInboundHandlerAdapter {
   private void dispatch(
       ChannelHandlerContext context, Verb verb, RedisCommand command, ByteBuf in, int begin)
       throws RefusedCommandException {
+    ConnectionCommands.check(session, verb, command);
     if (transactions.handles(verb)) {
       await(context, transactions.handle(verb, command, in.readerIndex() - begin, out(context)));
-    } else if (verb.takesSeveralKeys()) {
+    } else if (verb.runsKeyByKey(command.size())) {
       await(context, new KeyByKey(session, keyCommands, context.executor(), verb, command).run());
+    } else if (verb.isHashCommand()) {
+      HashGroup group = new HashGroup(HashRequest.parse(verb, command));
+      Lookahead.takeOfHashes(in, keyCommands.togetherMax() - 1, group::add);
+      await(context, keyCommands.hashes().run(session, group.requests()));
     } else if (verb.isKeyCommand()) {
       RedisKeyRequest request = RedisKeyRequest.parse(verb, command);
       if (request.count() > 0) {
         int commands = verb == Verb.INCR ? 1 + skipSame(in, begin) : 1;
         increase = new IncrementBatch(request.key(), request.count(), commands);
-      } else if (request.action() instanceof RedisKeyRequest.Create) {
-        await(context, keyCommands.handle(session, request));
-        startFollowing(request.name(), Lookahead.SETS);
       } else {
-        await(context, keyCommands.handle(session, request));
+        CommandGroup group = new CommandGroup(request);
+        Lookahead.take(in, keyCommands.sizeMax(group) - 1, group::add);
+        await(context, keyCommands.handle(session, group));
       }
     } else {
       if (verb == Verb.RESET) {

@@ -9,8 +9,9 @@ import io.tidemark.node.service.request.Problem;
 import io.tidemark.node.service.request.ProblemException;
 import io.tidemark.node.service.request.Result;
 import io.tidemark.redis.Counters.Client;
-import io.tidemark.redis.Sequences.SetResult;
+import io.tidemark.redis.KeySets.SetResult;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Runs {@code SET key last} on a key that exists. Blocks.
@@ -28,6 +29,31 @@ record CounterRaise(Admission admission, Client client, NamespaceName name, long
 
   Result<SetResult> from(CounterStatus counter) {
     return Result.attempt(() -> attempt(counter, 1));
+  }
+
+  /**
+   * Raises a {@code monotonic} key with one command if this node has it below the value. Returns
+   * nothing if that is in doubt or was refused, so that a linearizable read must decide.
+   */
+  Optional<SetResult> ifBelow() {
+    Counters counters = client.login().counters();
+    if (!(counters.get(client, name, Consistency.LOCAL)
+            instanceof Result.Success<CounterStatus>(CounterStatus counter))
+        || !counter.frozen()
+        || !PlainRule.issuesFromMark(counter)
+        || PlainRule.unfit(counter) != null
+        || PlainRule.mark(counter) > last
+        || !client.context().caller().may(Permission.MANAGE, name)) {
+      return Optional.empty();
+    }
+    return switch (counters.raise(client, name, last + 1, false)) {
+      case Result.Success<List<String>> _ -> Optional.of(new SetResult(true, counter));
+      case Result.Failure<List<String>>(Problem problem)
+          when problem.effect() == Problem.Effect.REFUSED
+              && problem.code() != Problem.Code.OVERLOADED ->
+          Optional.empty();
+      case Result.Failure<List<String>>(Problem problem) -> throw new ProblemException(problem);
+    };
   }
 
   /** Refuses the command if there is no room to raise a key that is still deleted. */

@@ -1,15 +1,22 @@
 package io.tidemark.redis;
 
+import io.tidemark.core.namespace.NamespaceRule;
 import io.tidemark.core.value.NamespaceName;
+import io.tidemark.core.value.TenantId;
 import io.tidemark.http.api.namespace.CounterHome;
 import io.tidemark.http.api.namespace.CounterStatus;
 import io.tidemark.http.api.namespace.DeletedCounter;
 import io.tidemark.node.namespace.Consistency;
+import io.tidemark.node.namespace.RedisKeyService;
 import io.tidemark.node.service.request.Credential;
+import io.tidemark.node.service.request.Problem;
 import io.tidemark.node.service.request.RequestContext;
 import io.tidemark.node.service.request.Requester;
 import io.tidemark.node.service.request.Result;
 import java.util.List;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+import java.util.function.Supplier;
 
 /**
  * Reads, creates and raises the namespaces behind Redis keys, for a caller that is already
@@ -28,7 +35,31 @@ interface Counters {
   }
 
   /** The authorized caller, and the login that authenticated it. */
-  record Client(RequestContext context, Login login) {}
+  record Client(RequestContext context, Login login) {
+
+    /** Reads a namespace and continues with {@code ifPresent} or {@code ifMissing}. Blocks. */
+    <T> Result<T> withNamespace(
+        RedisKey key,
+        Consistency consistency,
+        Function<CounterStatus, Result<T>> ifPresent,
+        Supplier<Result<T>> ifMissing) {
+      return switch (login.counters().get(this, key.name(), consistency)) {
+        case Result.Success<CounterStatus>(CounterStatus counter) -> ifPresent.apply(counter);
+        case Result.Failure<CounterStatus>(Problem problem) ->
+            problem.code() == Problem.Code.NAMESPACE_NOT_FOUND
+                ? ifMissing.get()
+                : Result.failure(problem);
+      };
+    }
+  }
+
+  /** Returns what is known of a key here. It alone never blocks. */
+  RedisKeyService.Known peek(TenantId tenant, RedisKey key);
+
+  Hashes hashes();
+
+  /** Reads each key, as cheaply as their linearizable reads can be combined. Keeps the order. */
+  <T> List<T> readEach(Client client, List<RedisKey> keys, BiFunction<Client, RedisKey, T> read);
 
   /** Finds a key's namespace. Fails for a second spelling that can't have one. */
   Result<CounterHome> home(Client client, RedisKey key, Consistency consistency);
@@ -37,7 +68,7 @@ interface Counters {
    * Creates the namespace of a key whose home is vacant, and records its spelling. Fails with
    * {@code PRECONDITION_FAILED} if it no longer is.
    */
-  Result<CounterStatus> createNew(Client client, RedisKey key, long start);
+  Result<CounterStatus> createNew(Client client, RedisKey key, NamespaceRule rule);
 
   /** Reads a namespace of any kind. Fails with {@code NAMESPACE_NOT_FOUND} if there is none. */
   Result<CounterStatus> get(Client client, NamespaceName name, Consistency consistency);

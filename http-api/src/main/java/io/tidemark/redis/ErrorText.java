@@ -19,11 +19,6 @@ final class ErrorText {
                 : "%s: %s".formatted(problem.code().word(), problem.detail()));
   }
 
-  /** Returns whether the same command may succeed later. */
-  static boolean isRetryable(String error) {
-    return error.startsWith("TRYAGAIN ") || error.startsWith("LOADING ");
-  }
-
   private static String word(Problem problem) {
     return switch (problem.code()) {
       case CREDENTIALS_REQUIRED -> "NOAUTH";

@@ -14,7 +14,9 @@ import io.netty.handler.codec.http.HttpVersion;
 import io.tidemark.core.line.GapRecord;
 import io.tidemark.core.namespace.NamespaceRule;
 import io.tidemark.core.namespace.SequenceRule;
+import io.tidemark.core.namespace.SeriesCounter;
 import io.tidemark.core.value.NamespaceName;
+import io.tidemark.core.value.TenantId;
 import io.tidemark.http.api.ProblemDetails;
 import io.tidemark.http.api.namespace.CounterHome;
 import io.tidemark.http.api.namespace.CounterStatus;
@@ -29,10 +31,12 @@ import io.tidemark.http.json.ApiJson;
 import io.tidemark.http.json.ApiNames;
 import io.tidemark.http.problem.HttpProblems;
 import io.tidemark.node.namespace.Consistency;
+import io.tidemark.node.namespace.RedisKeyService;
 import io.tidemark.node.service.request.Problem;
 import io.tidemark.node.service.request.Result;
 import io.tidemark.redis.Counters.Client;
 import java.io.ByteArrayOutputStream;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -40,9 +44,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.regex.Pattern;
-import org.jspecify.annotations.Nullable;
+import java.util.stream.Gatherers;
 
 /**
  * The counters of an issuer, as one connection reaches them: through a voter's HTTP API, with that
@@ -53,6 +58,9 @@ record ForwardedCounters(Forwarder forwarder, Channel connection) implements Cou
   /** Longer than all of the forwarder's attempts. */
   private static final long WAIT_SECONDS_MAX = 20;
 
+  /** Each needs a connection to a voter. */
+  private static final int READS_AT_ONCE = 16;
+
   /** A password may have any bytes, but a valid credential has only these. */
   private static final Pattern HEADER_TEXT = Pattern.compile("[!-~]+");
 
@@ -60,27 +68,34 @@ record ForwardedCounters(Forwarder forwarder, Channel connection) implements Cou
       Problem.unknown(Problem.Code.NO_QUORUM, "this issuer got no response from a voter", true);
 
   @Override
+  public RedisKeyService.Known peek(TenantId tenant, RedisKey key) {
+    return new RedisKeyService.Known.Other();
+  }
+
+  @Override
+  public <T> List<T> readEach(
+      Client client, List<RedisKey> keys, BiFunction<Client, RedisKey, T> read) {
+    return keys.stream()
+        .gather(Gatherers.mapConcurrent(READS_AT_ONCE, key -> read.apply(client, key)))
+        .toList();
+  }
+
+  @Override
   public Result<CounterHome> home(Client client, RedisKey key, Consistency consistency) {
-    Result<CounterHome> byName = Result.of(new CounterHome(key.name().value(), false));
     if (key.spelling().isEmpty()) {
-      return byName;
+      return Result.of(new CounterHome(key.name().value(), false));
     }
     String uri =
         "/v1/namespaces/%s/counter/home?spelling=%s&consistency=%s"
             .formatted(key.name(), key.spelling(), ApiNames.of(consistency));
-    // A voter of the previous release lacks the route, and its cluster has no spellings.
     return call(
-        client,
-        head(HttpMethod.GET, uri),
-        new byte[0],
-        json -> read(json, CounterHome.class),
-        byName);
+        client, head(HttpMethod.GET, uri), new byte[0], json -> read(json, CounterHome.class));
   }
 
   @Override
-  public Result<CounterStatus> createNew(Client client, RedisKey key, long start) {
+  public Result<CounterStatus> createNew(Client client, RedisKey key, NamespaceRule rule) {
     return Result.attempt(() -> {
-      put(client, key, start, "?spelling=" + key.spelling()).orThrow();
+      put(client, key, rule, "?spelling=" + key.spelling()).orThrow();
       return get(client, key.name(), Consistency.LINEARIZABLE).orThrow();
     });
   }
@@ -104,24 +119,28 @@ record ForwardedCounters(Forwarder forwarder, Channel connection) implements Cou
 
   @Override
   public Result<Boolean> create(Client client, RedisKey key, long start) {
-    return put(client, key, start, "");
+    return put(client, key, PlainRule.startingAt(start, key.description()), "");
   }
 
-  private Result<Boolean> put(Client client, RedisKey key, long start, String query) {
+  private Result<Boolean> put(Client client, RedisKey key, NamespaceRule plain, String query) {
     HttpRequest head = head(HttpMethod.PUT, "/v1/namespaces/" + key.name() + query);
     head.headers().set(HttpHeaderNames.IF_NONE_MATCH, "*");
-    NamespaceRule plain = PlainRule.startingAt(start);
+
     SequenceRule sequence = Objects.requireNonNull(plain.sequence());
     Map<String, String> rule =
-        Map.of(
-            "kind",
-            ApiNames.of(plain.kind()),
-            "mode",
-            ApiNames.of(sequence.mode()),
-            "description",
-            key.description(),
-            "start",
-            Long.toString(sequence.start()));
+        new HashMap<>(
+            Map.of(
+                "kind",
+                ApiNames.of(plain.kind()),
+                "mode",
+                ApiNames.of(sequence.mode()),
+                "description",
+                plain.description(),
+                "start",
+                Long.toString(sequence.start())));
+    if (sequence.hasUnprintedSeries()) {
+      rule.put("series_counter", ApiNames.of(SeriesCounter.UNPRINTED));
+    }
     return call(client, head, ApiJson.write(rule), json -> read(json, Namespace.class).frozen());
   }
 
@@ -141,22 +160,22 @@ record ForwardedCounters(Forwarder forwarder, Channel connection) implements Cou
         json -> Objects.requireNonNullElse(read(json, RaisedMark.class).warnings(), List.of()));
   }
 
+  @Override
+  public Hashes hashes() {
+    return new ForwardedHashes(this);
+  }
+
+  /** Returns a voter's response, or throws its problem. */
+  <T> T call(Client client, HttpMethod method, String uri, byte[] body, Class<T> type) {
+    return call(client, head(method, uri), body, json -> read(json, type)).orThrow();
+  }
+
   private static HttpRequest head(HttpMethod method, String uri) {
     return new DefaultHttpRequest(HttpVersion.HTTP_1_1, method, uri);
   }
 
   private <T> Result<T> call(
       Client client, HttpRequest head, byte[] body, Function<byte[], T> parse) {
-    return call(client, head, body, parse, null);
-  }
-
-  private <T> Result<T> call(
-      Client client,
-      HttpRequest head,
-      byte[] body,
-      Function<byte[], T> parse,
-      @Nullable Result<T> withoutRoute) {
-
     // While access is open, an invalid password is tolerated. The voter has no use for it.
     String secret = client.login().credential().text();
     if (secret != null
@@ -175,10 +194,7 @@ record ForwardedCounters(Forwarder forwarder, Channel connection) implements Cou
       if (response.succeeded) {
         return Result.of(parse.apply(json));
       }
-      ProblemDetails details = read(json, ProblemDetails.class);
-      return withoutRoute != null && details.code().equals(ApiNames.of(Problem.Code.PATH_NOT_FOUND))
-          ? withoutRoute
-          : Result.failure(problem(details));
+      return Result.failure(problem(read(json, ProblemDetails.class)));
     } catch (ExecutionException | TimeoutException e) {
       request.cancel();
       return Result.failure(NO_RESPONSE);
@@ -191,7 +207,7 @@ record ForwardedCounters(Forwarder forwarder, Channel connection) implements Cou
     }
   }
 
-  /** All requests are safe to repeat: a key is created, or raised to a value, only once. */
+  /** No request repeats a number if it is sent again. */
   private static Problem problem(ProblemDetails details) {
     Problem.Code code =
         ApiNames.find(Problem.Code.class, details.code())

@@ -7,8 +7,8 @@ import io.tidemark.node.service.request.Result;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A pending request for numbers of one key: either a batch of consecutive {@code INCR} commands or
- * one {@code INCRBY}.
+ * A pending request for numbers of one key: either a batch of {@code INCR} commands or one {@code
+ * INCRBY}.
  *
  * <ol>
  *   <li>Each {@code INCR} gets its own number or its own error.
@@ -51,6 +51,14 @@ final class IncrementBatch {
 
   RedisKey key() {
     return key;
+  }
+
+  /** Adds another command if it is an {@code INCR} of the same key, and returns whether it did. */
+  boolean add(RedisKeyRequest request) {
+    boolean same =
+        by == 1 && request.count() == 1 && key.identity().equals(request.key().identity());
+    commands += same ? 1 : 0;
+    return same;
   }
 
   String command() {

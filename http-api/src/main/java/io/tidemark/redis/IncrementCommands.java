@@ -24,11 +24,13 @@ final class IncrementCommands {
         }
       };
 
-  private final Sequences sequences;
+  private final KeyAccess access;
+  private final KeyIncrements increments;
   private final CommandLog commandLog;
 
-  IncrementCommands(Sequences sequences, CommandLog commandLog) {
-    this.sequences = sequences;
+  IncrementCommands(KeyAccess access, CommandLog commandLog) {
+    this.access = access;
+    this.increments = new KeyIncrements(access);
     this.commandLog = commandLog;
   }
 
@@ -41,21 +43,30 @@ final class IncrementCommands {
    */
   @Nullable CompletionStage<Consumer<RespWriter>> handle(
       Session session, IncrementBatch batch, RespWriter out) {
+    return fromMemory(session, batch, out) ? null : start(session, batch);
+  }
+
+  /** Makes the attempt if it needn't wait, and returns whether it did. */
+  boolean fromMemory(Session session, IncrementBatch batch, RespWriter out) {
     if (AccessLog.isEnabled()) {
       entry(session, batch);
     }
     Result<IdText> result;
     try {
-      result = sequences.tryIssue(session.context(), batch.key(), batch.count(), begun());
+      result = increments.tryIssue(session.context(), batch.key(), batch.count(), begun());
     } catch (RuntimeException e) {
       fail(session, batch, e, out);
-      return null;
+      return true;
     }
     if (result != null) {
       respond(session, batch, result, out);
-      return null;
     }
-    return sequences
+    return result != null;
+  }
+
+  /** Starts an attempt that must wait. */
+  CompletionStage<Consumer<RespWriter>> start(Session session, IncrementBatch batch) {
+    return increments
         .issue(
             session.context().named(entry(session, batch).requestId()),
             session.login(),
@@ -74,7 +85,7 @@ final class IncrementCommands {
 
   /** Returns the turns of the large increments on an event loop. */
   BatchTurns turns(EventExecutor loop) {
-    return sequences.turns(loop);
+    return access.waiting().batchTurns(loop);
   }
 
   /** Refuses a batch whose turn came too late. */

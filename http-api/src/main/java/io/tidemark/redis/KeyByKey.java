@@ -12,14 +12,14 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs one {@code MGET} or {@code MSET} as single commands, in order, on the connection's event
- * loop.
+ * Runs one {@code MGET}, {@code MSET} or {@code EXISTS} as {@linkplain CommandGroup groups} of
+ * single commands, on the connection's event loop.
  *
  * <ol>
  *   <li>Nothing runs unless all arguments are valid.
- *   <li>{@code MGET} fails as a whole, because a null would say that a counter is missing.
+ *   <li>A read fails as a whole, because a null or a 0 would say that a counter is missing.
  *   <li>{@code MSET} goes on after a key that it can never set, so that repeating it reaches the
- *       others. It stops at an error that a retry can cure, and returns that one.
+ *       others. It stops after a group with an error that a retry can cure, and returns that one.
  * </ol>
  */
 final class KeyByKey {
@@ -34,7 +34,9 @@ final class KeyByKey {
   private final ByteBuf responses = Unpooled.buffer();
 
   private int succeeded;
+  private int existing;
   private @Nullable String error;
+  private boolean stopped;
 
   KeyByKey(
       Session session,
@@ -55,36 +57,48 @@ final class KeyByKey {
 
   /** Returns a stage whose result writes the response. */
   CompletionStage<Consumer<RespWriter>> run() {
-    CompletionStage<Boolean> goesOn = CompletableFuture.completedStage(true);
-    for (RedisKeyRequest request : requests) {
-      goesOn =
-          goesOn.thenCompose(go -> go ? run(request) : CompletableFuture.completedStage(false));
+    return runFrom(0);
+  }
+
+  private CompletionStage<Consumer<RespWriter>> runFrom(int first) {
+    if (first == requests.size() || stopped || session.hasEnded()) {
+      return CompletableFuture.completedStage(this::write);
     }
-    return goesOn.thenApply(_ -> this::write);
+    CommandGroup group = new CommandGroup(requests.get(first));
+    int end = Math.min(requests.size(), first + keyCommands.sizeMax(group));
+    int next = first + 1;
+    while (next < end && group.add(requests.get(next))) {
+      next++;
+    }
+    return keyCommands
+        .run(session, group)
+        .thenComposeAsync(
+            each -> {
+              for (int i = 0; i < each.size(); i++) {
+                collect(requests.get(first + i), each.get(i).get());
+              }
+              return runFrom(first + each.size());
+            },
+            eventLoop);
   }
 
-  private CompletionStage<Boolean> run(RedisKeyRequest request) {
-    return keyCommands.handle(session, request).thenApplyAsync(this::collect, eventLoop);
-  }
-
-  /** Takes the response for one key, and returns whether to go on. */
-  private boolean collect(Consumer<RespWriter> response) {
+  private void collect(RedisKeyRequest request, RedisKeyCommands.Responses response) {
     int begin = responses.writerIndex();
-    response.accept(new RespWriter(responses, session.isResp3()));
+    response.write(request, new RespWriter(responses, session.isResp3()));
     if (responses.getByte(begin) != '-') {
       succeeded++;
-      return !session.hasEnded();
+      existing += verb == Verb.EXISTS && responses.getByte(begin + 1) == '1' ? 1 : 0;
+      return;
     }
-    String text =
-        responses
-            .toString(begin + 1, responses.writerIndex() - begin - 1, StandardCharsets.UTF_8)
-            .strip();
+    boolean stops = verb != Verb.MSET || response.isRetryable();
+    if (error == null || (stops && !stopped)) {
+      error =
+          responses
+              .toString(begin + 1, responses.writerIndex() - begin - 1, StandardCharsets.UTF_8)
+              .strip();
+    }
+    stopped |= stops;
     responses.writerIndex(begin);
-    boolean stops = verb == Verb.MGET || ErrorText.isRetryable(text);
-    if (stops || error == null) {
-      error = text;
-    }
-    return !stops && !session.hasEnded();
   }
 
   private void write(RespWriter out) {
@@ -93,6 +107,8 @@ final class KeyByKey {
       out.error(verb == Verb.MSET ? error + progress : error);
     } else if (verb == Verb.MSET) {
       out.simpleString("OK");
+    } else if (verb == Verb.EXISTS) {
+      out.number(existing);
     } else {
       out.array(succeeded);
       out.encoded(responses);

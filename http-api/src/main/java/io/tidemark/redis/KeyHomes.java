@@ -5,7 +5,6 @@ import io.tidemark.access.Principal;
 import io.tidemark.core.value.NamespaceName;
 import io.tidemark.core.value.TenantId;
 import io.tidemark.http.api.namespace.CounterHome;
-import io.tidemark.http.api.namespace.CounterStatus;
 import io.tidemark.node.NodeServices;
 import io.tidemark.node.namespace.Consistency;
 import io.tidemark.node.service.Caches;
@@ -14,6 +13,7 @@ import io.tidemark.node.service.request.Problem;
 import io.tidemark.node.service.request.Result;
 import io.tidemark.redis.Counters.Client;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
@@ -30,12 +30,8 @@ final class KeyHomes {
   /** A local read, a lost race for the folded name, one for the hashed name, and the last read. */
   private static final int ATTEMPTS_MAX = 4;
 
-  /** Makes {@link #atHome} look again, so it never reaches a client. */
-  private static final Problem DISPLACED =
-      Problem.unavailable(Problem.Code.NO_QUORUM, "another spelling has taken the key's name");
-
   private final NodeServices node;
-  private final Map<Cached, NamespaceName> plain = new ConcurrentHashMap<>();
+  private final Map<Cached, Home> plain = new ConcurrentHashMap<>();
 
   /**
    * A key in the cache.
@@ -51,10 +47,17 @@ final class KeyHomes {
     }
   }
 
+  /**
+   * A key's namespace.
+   *
+   * @param ranged whether nodes hold its numbers in memory
+   */
+  record Home(NamespaceName name, boolean ranged) {}
+
   /** Handles a key that has a namespace. */
   interface IfStored<T> {
 
-    /** Returns the result. It must read the namespace with {@link KeyHomes#read}. */
+    /** Returns the result. */
     Result<T> apply(RedisKey key);
   }
 
@@ -62,11 +65,11 @@ final class KeyHomes {
   interface IfVacant<T> {
 
     /**
-     * Returns the result, or null to look for the namespace again.
+     * Returns the result, or nothing to look for the namespace again.
      *
      * @param confirmed whether a linearizable read has found none
      */
-    @Nullable Result<T> apply(RedisKey key, boolean confirmed);
+    Optional<Result<T>> apply(RedisKey key, boolean confirmed);
   }
 
   KeyHomes(NodeServices node) {
@@ -74,14 +77,16 @@ final class KeyHomes {
   }
 
   /** Returns the cached namespace, or null. The caller's permission on it is not checked. */
-  @Nullable NamespaceName cached(Caller caller, RedisKey key) {
-    NamespaceName home = plain.get(Cached.of(caller, key));
-    return home == null || home.equals(key.name()) || caller.may(Permission.ISSUE, key.name())
+  @Nullable Home cached(Caller caller, RedisKey key) {
+    Home home = plain.get(Cached.of(caller, key));
+    return home == null
+            || home.name().equals(key.name())
+            || caller.may(Permission.ISSUE, key.name())
         ? home
         : null;
   }
 
-  void cache(Caller caller, RedisKey key, NamespaceName home) {
+  void cache(Caller caller, RedisKey key, Home home) {
     Caches.put(plain, CACHED_MAX, Cached.of(caller, key), home);
   }
 
@@ -103,13 +108,13 @@ final class KeyHomes {
     for (int attempt = 1; attempt <= ATTEMPTS_MAX; attempt++) {
       boolean confirmed = attempt > 1;
       Consistency consistency = confirmed ? Consistency.LINEARIZABLE : Consistency.LOCAL;
-      Result<T> result =
+      Optional<Result<T>> result =
           switch (client.login().counters().home(client, key, consistency)) {
             // This node may not have applied an operator's opt-in yet.
             case Result.Failure<CounterHome>(Problem problem) ->
                 !confirmed && problem.code() == Problem.Code.PRECONDITION_FAILED
-                    ? null
-                    : Result.failure(problem);
+                    ? Optional.empty()
+                    : Optional.of(Result.failure(problem));
             case Result.Success<CounterHome>(CounterHome home) -> {
               RedisKey placed = key.at(new NamespaceName(home.name()));
               Problem refusal =
@@ -117,35 +122,21 @@ final class KeyHomes {
                       ? null
                       : refusal(client.context().caller(), permissions, placed.name());
               if (refusal != null) {
-                yield Result.failure(refusal);
+                yield Optional.of(Result.failure(refusal));
               }
-              yield home.vacant() ? ifVacant.apply(placed, confirmed) : ifStored.apply(placed);
+              yield home.vacant()
+                  ? ifVacant.apply(placed, confirmed)
+                  : Optional.of(ifStored.apply(placed));
             }
           };
-      if (result != null && !isDisplaced(result)) {
-        return result;
+      if (result.isPresent()) {
+        return result.get();
       }
     }
     return Result.failure(
         Problem.unavailable(
-            Problem.Code.NO_QUORUM, "namespace %s was changed concurrently".formatted(key.name())));
-  }
-
-  private static boolean isDisplaced(Result<?> result) {
-    return result instanceof Result.Failure<?>(Problem problem) && problem.equals(DISPLACED);
-  }
-
-  /**
-   * Reads the namespace at which {@link #atHome} has placed a key. Below the level of spellings, a
-   * missing one counts as stored, so another spelling may have created it since. The caller must
-   * then return the failure to {@code atHome}. Blocks.
-   */
-  Result<CounterStatus> read(Client client, RedisKey placed, Consistency consistency) {
-    Result<CounterStatus> read = client.login().counters().get(client, placed.name(), consistency);
-    return read instanceof Result.Success<CounterStatus>(CounterStatus counter)
-            && placed.isDisplacedBy(counter.spelling())
-        ? Result.failure(DISPLACED)
-        : read;
+            Problem.Code.PRECONDITION_FAILED,
+            "namespace %s was changed concurrently; retry".formatted(key.name())));
   }
 
   /** Returns why a caller lacks one of the permissions on a namespace, or null. */

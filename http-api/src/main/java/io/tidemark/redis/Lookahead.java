@@ -1,62 +1,59 @@
 package io.tidemark.redis;
 
 import io.netty.buffer.ByteBuf;
-import io.tidemark.core.value.NamespaceName;
-import io.tidemark.http.capacity.BatchTurns;
-import java.util.ArrayList;
-import java.util.HashSet;
-import java.util.List;
-import java.util.Set;
-import org.jspecify.annotations.Nullable;
+import java.util.function.Predicate;
 
-/** The kinds of pipelined commands that may run together if their keys differ. */
-enum Lookahead {
-  SETS,
-  SMALL_INCREMENTS;
+/** Takes the pipelined commands that may run together with the one before them. */
+final class Lookahead {
 
-  /**
-   * Consumes up to this many commands from the input, and stops at one of another kind or for a key
-   * that has occurred. Keys count by their folded names, so that spellings keep their order.
-   *
-   * @param running the key of the command before them
-   */
-  List<RedisKeyRequest> take(ByteBuf in, NamespaceName running, int most) {
-    Set<NamespaceName> names = new HashSet<>(Set.of(running));
-    List<RedisKeyRequest> requests = new ArrayList<>();
+  private Lookahead() {}
+
+  /** Takes a command if it can run with the others. */
+  private interface Group {
+    boolean add(Verb verb, RedisCommand command) throws RefusedCommandException;
+  }
+
+  /** Consumes up to this many commands about single keys, as long as they are accepted. */
+  static void take(ByteBuf in, int most, Predicate<RedisKeyRequest> accepts) {
+    consume(
+        in,
+        most,
+        (verb, command) ->
+            verb.isKeyCommand()
+                && !verb.runsKeyByKey(command.size())
+                && accepts.test(RedisKeyRequest.parse(verb, command)));
+  }
+
+  /** Like {@link #take}, for commands about hashes. */
+  static void takeOfHashes(ByteBuf in, int most, Predicate<HashRequest> accepts) {
+    consume(
+        in,
+        most,
+        (verb, command) -> verb.isHashCommand() && accepts.test(HashRequest.parse(verb, command)));
+  }
+
+  private static void consume(ByteBuf in, int most, Group group) {
     CommandReader reader = new CommandReader();
-    while (requests.size() < most) {
+    for (int i = 0; i < most && in.isReadable(); i++) {
       int begin = in.readerIndex();
-      RedisKeyRequest next = read(reader, in);
-      if (next == null || !includes(next) || !names.add(next.name())) {
+      if (!addNext(reader, in, group)) {
         in.readerIndex(begin);
-        break;
+        return;
       }
-      requests.add(next);
     }
-    return requests;
   }
 
-  private boolean includes(RedisKeyRequest request) {
-    return switch (this) {
-      case SETS -> request.verb().isSet();
-      case SMALL_INCREMENTS -> request.count() > 0 && request.count() <= BatchTurns.SMALL_COUNT_MAX;
-    };
-  }
-
-  /** Returns the next command if it is complete, valid and about one key, or else null. */
-  private static @Nullable RedisKeyRequest read(CommandReader reader, ByteBuf in) {
+  /** Returns whether the next command is complete, valid and accepted. */
+  private static boolean addNext(CommandReader reader, ByteBuf in, Group group) {
     try {
       RedisCommand command = reader.read(in);
       Verb verb = command == null ? null : Verb.named(command.name());
       return command != null
-              && verb != null
-              && verb.isKeyCommand()
-              && !verb.takesSeveralKeys()
-              && verb.takes(command.size())
-          ? RedisKeyRequest.parse(verb, command)
-          : null;
+          && verb != null
+          && verb.takes(command.size())
+          && group.add(verb, command);
     } catch (MalformedCommandException | RefusedCommandException e) {
-      return null; // It is read again, and refused in its turn.
+      return false; // It is read again, and refused in its turn.
     }
   }
 }

@@ -1,6 +1,6 @@
 package io.tidemark.redis;
 
-/** Signals a protocol error after which the start of the next command can't be found. */
+/** Signals a protocol error, after which the connection closes. */
 final class MalformedCommandException extends Exception {
 
   private static final long serialVersionUID = 1;

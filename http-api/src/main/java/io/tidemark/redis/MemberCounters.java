@@ -3,35 +3,83 @@ package io.tidemark.redis;
 import io.tidemark.core.line.GapRecord;
 import io.tidemark.core.namespace.KeySpelling;
 import io.tidemark.core.namespace.NamespaceRule;
-import io.tidemark.core.namespace.Precondition;
 import io.tidemark.core.value.NamespaceName;
+import io.tidemark.core.value.Precondition;
+import io.tidemark.core.value.TenantId;
 import io.tidemark.http.api.namespace.CounterHome;
 import io.tidemark.http.api.namespace.CounterStatus;
 import io.tidemark.http.api.namespace.DeletedCounter;
 import io.tidemark.node.NodeServices;
 import io.tidemark.node.namespace.Consistency;
 import io.tidemark.node.namespace.NamespaceService.Options;
+import io.tidemark.node.namespace.RedisKeyService;
 import io.tidemark.node.namespace.Safeguard;
 import io.tidemark.node.namespace.mark.MarkService;
+import io.tidemark.node.service.request.ProblemException;
 import io.tidemark.node.service.request.Result;
 import io.tidemark.redis.Counters.Client;
+import io.tidemark.redis.Counters.Login;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiFunction;
+import org.jspecify.annotations.Nullable;
 
-/** The counters of a member, which has the replicated state. */
-record MemberCounters(NodeServices node) implements Counters {
+/**
+ * The counters of a member, which has the replicated state.
+ *
+ * @param current whether that state has been confirmed since the command began
+ */
+record MemberCounters(NodeServices node, boolean current) implements Counters {
 
-  @Override
-  public Result<CounterHome> home(Client client, RedisKey key, Consistency consistency) {
-    KeySpelling spelling = key.spelling().isEmpty() ? null : new KeySpelling(key.spelling());
-    return Result.attempt(() ->
-        CounterHome.read(node.serving(), client.context(), key.name(), spelling, consistency));
+  MemberCounters(NodeServices node) {
+    this(node, false);
   }
 
   @Override
-  public Result<CounterStatus> createNew(Client client, RedisKey key, long start) {
-    NamespaceRule rule = PlainRule.startingAt(start, key.description());
+  public RedisKeyService.Known peek(TenantId tenant, RedisKey key) {
+    try {
+      return node.serving().redisKeys().peek(tenant, key.name(), spellingOf(key));
+    } catch (ProblemException _) {
+      return new RedisKeyService.Known.Other(); // The node isn't serving, as the next step reports.
+    }
+  }
+
+  @Override
+  public <T> List<T> readEach(
+      Client client, List<RedisKey> keys, BiFunction<Client, RedisKey, T> read) {
+    node.serving().redisKeys().catchUp(client.context());
+    Login login =
+        new Login(
+            client.login().credential(),
+            new MemberCounters(node, true),
+            client.login().requester());
+    Client reader = new Client(client.context(), login);
+    return keys.stream().map(key -> read.apply(reader, key)).toList();
+  }
+
+  @Override
+  public Result<CounterHome> home(Client client, RedisKey key, Consistency consistency) {
+    return Result.attempt(() ->
+        CounterHome.read(
+            node.serving(), client.context(), key.name(), spellingOf(key), needed(consistency)));
+  }
+
+  @Override
+  public Hashes hashes() {
+    return new MemberHashes(node);
+  }
+
+  private static @Nullable KeySpelling spellingOf(RedisKey key) {
+    return key.spelling().isEmpty() ? null : new KeySpelling(key.spelling());
+  }
+
+  private Consistency needed(Consistency wanted) {
+    return current ? Consistency.LOCAL : wanted;
+  }
+
+  @Override
+  public Result<CounterStatus> createNew(Client client, RedisKey key, NamespaceRule rule) {
     return Result.attempt(() -> {
       var created =
           node.serving().redisKeys().createKey(client.context(), key.name(), rule, key.spelling());
@@ -41,8 +89,11 @@ record MemberCounters(NodeServices node) implements Counters {
 
   @Override
   public Result<CounterStatus> get(Client client, NamespaceName name, Consistency consistency) {
-    return Result.attempt(
-        () -> CounterStatus.read(node.serving(), client.context(), name, consistency));
+    return Result.attempt(() ->
+        CounterStatus.of(
+            node.serving(),
+            node.serving().namespaceReads().get(client.context(), name, needed(consistency)),
+            consistency));
   }
 
   @Override

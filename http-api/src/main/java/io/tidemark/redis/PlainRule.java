@@ -1,8 +1,10 @@
 package io.tidemark.redis;
 
 import io.tidemark.core.namespace.NamespaceRule;
+import io.tidemark.core.namespace.Numbering;
 import io.tidemark.core.namespace.SequenceMode;
 import io.tidemark.core.namespace.SequenceRule;
+import io.tidemark.core.namespace.SeriesCounter;
 import io.tidemark.core.value.NamespaceKey;
 import io.tidemark.core.value.NamespaceName;
 import io.tidemark.core.value.TenantId;
@@ -36,11 +38,41 @@ final class PlainRule {
     return startingAt(start).withDescription(description);
   }
 
+  /** Returns the rule for a hash that a command creates. */
+  static NamespaceRule ofHash(String description) {
+    return NamespaceRule.of(
+            SequenceRule.DEFAULT
+                .withMode(NEW_KEY_MODE)
+                .withNumbering(new Numbering(0, false, SeriesCounter.UNPRINTED)))
+        .withDescription(description);
+  }
+
+  static boolean isHash(CounterStatus counter) {
+    return Boolean.TRUE.equals(counter.unprinted());
+  }
+
+  /** Returns why a namespace can't serve as a hash, or null if it can. */
+  static @Nullable Problem unfitForHash(CounterStatus counter) {
+    if (isHash(counter) && Objects.equals(counter.step(), 1L)) {
+      return null;
+    }
+    return Problem.refused(
+        Problem.Code.WRONG_KIND,
+        "namespace %s is not a hash, which needs series_counter unprinted and a step of 1; use another key"
+            .formatted(counter.name()));
+  }
+
   /** Returns why a namespace can't serve as a key, or null if it can. */
   static @Nullable Problem unfit(CounterStatus counter) {
     Long step = counter.step();
     if (step == null) {
       return unfit(counter, "is of kind " + counter.kind());
+    }
+    if (isHash(counter)) {
+      return Problem.refused(
+          Problem.Code.WRONG_KIND,
+          "namespace %s is a hash; name one of its fields, with HINCRBY or HGET"
+              .formatted(counter.name()));
     }
     if (counter.templated()) {
       return unfit(counter, "has a template");

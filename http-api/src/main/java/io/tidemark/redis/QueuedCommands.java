@@ -1,5 +1,6 @@
 package io.tidemark.redis;
 
+import io.tidemark.core.series.SeriesCommand;
 import io.tidemark.node.service.IssueRequest;
 import io.tidemark.redis.RedisKeyRequest.Create;
 import java.util.ArrayList;
@@ -8,8 +9,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The commands that a connection has queued since {@code MULTI}. It accepts only what {@link
- * RedisKeyCommands} can do with one reservation, so everything else is refused before anything
- * runs.
+ * RedisKeyCommands} or {@link HashCommands} can do with one reservation, so everything else is
+ * refused before anything runs.
  */
 final class QueuedCommands {
 
@@ -24,7 +25,8 @@ final class QueuedCommands {
   /** A queued command. */
   sealed interface Queued {}
 
-  record OnKey(RedisKeyRequest request) implements Queued {}
+  /** The next of the {@link #requests} or {@link #hashRequests}. */
+  record OnData() implements Queued {}
 
   /** A command that changes nothing in the cluster, such as {@code PING}. */
   record OnConnection(Verb verb, RedisCommand command) implements Queued {}
@@ -32,6 +34,7 @@ final class QueuedCommands {
   private final boolean watching;
   private final List<Queued> queued = new ArrayList<>();
   private final List<RedisKeyRequest> requests = new ArrayList<>();
+  private final List<HashRequest> hashRequests = new ArrayList<>();
   private int bytes;
   private int numbers;
   private @Nullable String firstError;
@@ -56,10 +59,13 @@ final class QueuedCommands {
     if (verb == Verb.AUTH || verb == Verb.HELLO) {
       throw new RefusedCommandException("ERR Command not allowed inside a transaction");
     }
-    if (verb.takesSeveralKeys()) {
-      throw new RefusedCommandException("ERR %s isn't atomic%s".formatted(verb, WITHOUT));
+    if (verb.runsKeyByKey(command.size())) {
+      throw new RefusedCommandException(
+          "ERR a transaction is atomic for one key only, and this %s runs key by key%s"
+              .formatted(verb, WITHOUT));
     }
     RedisKeyRequest request = verb.isKeyCommand() ? RedisKeyRequest.parse(verb, command) : null;
+    HashRequest ofHash = verb.isHashCommand() ? HashRequest.parse(verb, command) : null;
     if (firstError != null) {
       return; // Nothing will run, so nothing is kept.
     }
@@ -73,13 +79,35 @@ final class QueuedCommands {
           "ERR a transaction holds at most %d commands and %d bytes; use INCRBY, or split it"
               .formatted(COMMANDS_MAX, BYTES_MAX));
     }
+    if ((request != null && !hashRequests.isEmpty()) || (ofHash != null && !isAtomic(ofHash))) {
+      throw new RefusedCommandException(
+          "ERR a transaction with a hash holds one command, or HINCRBYs of one hash for up to %d numbers%s"
+              .formatted(SeriesCommand.SERIES_MAX, WITHOUT));
+    }
     if (request != null) {
       requireAtomic(request);
       requests.add(request);
       numbers += request.count();
+      queued.add(new OnData());
+    } else if (ofHash != null) {
+      hashRequests.add(ofHash);
+      numbers += ofHash.count();
+      queued.add(new OnData());
+    } else {
+      queued.add(new OnConnection(verb, command));
     }
-    queued.add(request == null ? new OnConnection(verb, command) : new OnKey(request));
     bytes += length;
+  }
+
+  private boolean isAtomic(HashRequest next) {
+    if (hashRequests.isEmpty()) {
+      return requests.isEmpty();
+    }
+    HashRequest first = hashRequests.getFirst();
+    return first.count() > 0
+        && next.count() > 0
+        && next.key().identity().equals(first.key().identity())
+        && numbers + next.count() <= SeriesCommand.SERIES_MAX;
   }
 
   private void requireAtomic(RedisKeyRequest next) throws RefusedCommandException {
@@ -103,7 +131,7 @@ final class QueuedCommands {
     }
     if (numbers + next.count() > IssueRequest.COUNT_MAX) {
       throw new RefusedCommandException(
-          "ERR a transaction takes at most %d numbers; split it".formatted(IssueRequest.COUNT_MAX));
+          "ERR a transaction holds at most %d numbers; split it".formatted(IssueRequest.COUNT_MAX));
     }
   }
 
@@ -113,6 +141,7 @@ final class QueuedCommands {
       firstError = error;
       queued.clear();
       requests.clear();
+      hashRequests.clear();
     }
   }
 
@@ -128,5 +157,10 @@ final class QueuedCommands {
   /** Returns the queued commands that operate on the key. */
   List<RedisKeyRequest> requests() {
     return requests;
+  }
+
+  /** Returns the queued commands that operate on a hash. There are none beside those on a key. */
+  List<HashRequest> hashRequests() {
+    return hashRequests;
   }
 }

@@ -1,34 +1,33 @@
 package io.tidemark.redis;
 
+import io.netty.util.AsciiString;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 
 /** A parsed command: its name followed by its arguments. */
 final class RedisCommand {
 
   private final List<byte[]> words;
-  private final boolean inline;
 
   /**
    * Creates a command.
    *
    * @param words at least one
-   * @param inline whether it arrived as a plain line, from a person or a client of another protocol
    */
-  RedisCommand(List<byte[]> words, boolean inline) {
+  RedisCommand(List<byte[]> words) {
     this.words = List.copyOf(words);
-    this.inline = inline;
-  }
-
-  boolean isInline() {
-    return inline;
   }
 
   /** Returns the command name in upper case. */
   String name() {
-    return text(0).toUpperCase(Locale.ROOT);
+    return keyword(0);
+  }
+
+  /** Returns a word with its ASCII letters in upper case. No other letter becomes one of them. */
+  String keyword(int index) {
+    return new String(
+        new AsciiString(bytes(index)).toUpperCase().toByteArray(), StandardCharsets.UTF_8);
   }
 
   /** Returns the number of words, including the name. */
@@ -45,7 +44,7 @@ final class RedisCommand {
   RedisCommand withArguments(int index, int count) {
     List<byte[]> chosen = new ArrayList<>(words.subList(index, index + count));
     chosen.addFirst(words.getFirst());
-    return new RedisCommand(chosen, inline);
+    return new RedisCommand(chosen);
   }
 
   /** Returns a word decoded as UTF-8. */
@@ -53,8 +52,8 @@ final class RedisCommand {
     return new String(bytes(index), StandardCharsets.UTF_8);
   }
 
-  /** Returns whether a word exists and equals {@code word}, ignoring case. */
+  /** Returns whether a word exists and equals the upper-case {@code word}, ignoring case. */
   boolean wordEquals(int index, String word) {
-    return index < size() && text(index).equalsIgnoreCase(word);
+    return index < size() && keyword(index).equals(word);
   }
 }

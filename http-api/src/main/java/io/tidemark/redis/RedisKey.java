@@ -7,7 +7,6 @@ import io.tidemark.core.value.NamespaceName;
 import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 
 /**
  * A Redis key and its namespace.
@@ -64,11 +63,6 @@ final class RedisKey {
     return !hashed || KeySpelling.isValid(text) ? text : "";
   }
 
-  /** Returns whether this is the folded name, and the given spelling is another one. */
-  boolean isDisplacedBy(@Nullable String spelling) {
-    return !hashed && spelling != null && !spelling.equals(text);
-  }
-
   /** Returns a short text that no other key has. */
   String identity() {
     return hashed ? "#" + name : text;
@@ -84,7 +78,7 @@ final class RedisKey {
     if (!hashed) {
       return "";
     }
-    StringBuilder shown = new StringBuilder("Redis key ");
+    StringBuilder shown = new StringBuilder(KeySpelling.DESCRIPTION_PREFIX);
     for (byte c : text.getBytes(StandardCharsets.ISO_8859_1)) {
       if (c >= ' ' && c <= '~') {
         shown.append((char) c);

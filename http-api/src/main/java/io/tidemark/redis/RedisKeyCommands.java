@@ -14,9 +14,11 @@ import io.tidemark.redis.RedisKeyRequest.Create;
 import io.tidemark.redis.RedisKeyRequest.Expire;
 import io.tidemark.redis.RedisKeyRequest.Increment;
 import io.tidemark.redis.RedisKeyRequest.Read;
+import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -35,7 +37,8 @@ import org.jspecify.annotations.Nullable;
  * <ol>
  *   <li>Check the permissions and read the key.
  *   <li>Create or raise the key, if the first command is a {@code SET}.
- *   <li>Take the numbers of all increments as one consecutive block.
+ *   <li>Take the numbers of all increments as one consecutive block. If all are by 0, create the
+ *       key if it is missing.
  * </ol>
  *
  * <p>All responses are computed from the last step, so they describe one moment.
@@ -45,48 +48,93 @@ final class RedisKeyCommands {
   private static final int NO_EXPIRY = -1;
   private static final int NO_KEY = -2;
 
-  /** The most commands of one connection that run at once. */
-  private static final int TOGETHER_MAX = 256;
+  /** The reads of a group take one thread. */
+  private static final int READS_TOGETHER_MAX = 1_024;
 
-  private final Sequences sequences;
+  /** Like the first {@code SET} of a dated key, it accepts a key that continues above 0. */
+  private static final Create AT_ZERO = new Create(0, /* ifAbsent= */ true, /* expiring= */ true);
+
+  private final KeyAccess access;
+  private final KeyReads reads;
+  private final KeySets sets;
+  private final KeyIncrements increments;
+  private final HashCommands hashes;
   private final CommandLog commandLog;
 
-  RedisKeyCommands(Sequences sequences, CommandLog commandLog) {
-    this.sequences = sequences;
+  RedisKeyCommands(KeyAccess access, CommandLog commandLog) {
+    this.access = access;
+    this.reads = new KeyReads(access);
+    this.sets = new KeySets(access);
+    this.increments = new KeyIncrements(access);
+    this.hashes = new HashCommands(access, commandLog);
     this.commandLog = commandLog;
+  }
+
+  HashCommands hashes() {
+    return hashes;
   }
 
   /** Writes the response to each command. Call it for each in order, on the event loop. */
   interface Responses {
     void write(RedisKeyRequest request, RespWriter out);
+
+    /** Returns whether the commands have failed for a reason that a retry can cure. */
+    default boolean isRetryable() {
+      return false;
+    }
   }
 
-  /**
-   * Runs one command.
-   *
-   * @return writes the response, on the connection's event loop
-   */
-  CompletionStage<Consumer<RespWriter>> handle(Session session, RedisKeyRequest request) {
-    return run(session, request.verb(), List.of(request))
-        .thenApply(responses -> out -> responses.get().write(request, out));
-  }
-
-  /** Returns how many commands a connection may run at once now, without crowding out others. */
+  /** See {@link KeyAccess#togetherMax}. */
   int togetherMax() {
-    return Math.clamp(sequences.sparePlaces(), 1, TOGETHER_MAX);
+    return access.togetherMax();
+  }
+
+  /** Returns how many commands a group may have now. */
+  int sizeMax(CommandGroup group) {
+    return group.reads() ? READS_TOGETHER_MAX : togetherMax();
   }
 
   /**
-   * Runs commands for different keys at once, so that they share writes to the log.
+   * Runs the commands of a group at once.
    *
-   * @return writes the responses in order, on the connection's event loop
+   * @return for each in order, records its outcome; call it once, on the connection's event loop
    */
-  CompletionStage<Consumer<RespWriter>> handleTogether(
-      Session session, List<RedisKeyRequest> requests) {
-    List<CompletableFuture<Consumer<RespWriter>>> each =
-        requests.stream().map(request -> handle(session, request).toCompletableFuture()).toList();
+  CompletionStage<List<Supplier<Responses>>> run(Session session, CommandGroup group) {
+    List<Execution> executions =
+        group.requests().stream()
+            .map(request -> new Execution(session, request.verb(), List.of(request)))
+            .toList();
+    var found =
+        group.reads()
+            ? reads.findAll(
+                session.login(),
+                executions.getFirst().entry.requestId(),
+                group.requests().stream().map(RedisKeyRequest::key).toList())
+            : null;
+    List<CompletableFuture<Supplier<Responses>>> each = new ArrayList<>();
+    for (Execution execution : executions) {
+      int index = each.size();
+      each.add(
+          execution
+              .after(
+                  found == null
+                      ? execution.read()
+                      : execution.read(found.thenApply(all -> all.get(index))))
+              .toCompletableFuture());
+    }
     return CompletableFuture.allOf(each.toArray(CompletableFuture<?>[]::new))
-        .thenApply(_ -> out -> each.forEach(response -> response.join().accept(out)));
+        .thenApply(_ -> each.stream().map(CompletableFuture::join).toList());
+  }
+
+  /** Like {@link #run(Session, CommandGroup)}, but returns what writes all responses. */
+  CompletionStage<Consumer<RespWriter>> handle(Session session, CommandGroup group) {
+    return run(session, group)
+        .thenApply(each ->
+            out -> {
+              for (int i = 0; i < each.size(); i++) {
+                each.get(i).get().write(group.requests().get(i), out);
+              }
+            });
   }
 
   /**
@@ -98,11 +146,7 @@ final class RedisKeyCommands {
   CompletionStage<Supplier<Responses>> run(
       Session session, Verb verb, List<RedisKeyRequest> requests) {
     Execution execution = new Execution(session, verb, requests);
-    return execution
-        .read()
-        .thenCompose(_ -> execution.create())
-        .thenCompose(_ -> execution.increment(1))
-        .handle((_, failure) -> () -> execution.finish(failure));
+    return execution.after(execution.read());
   }
 
   /** One run. Its steps may use different threads, but never overlap. */
@@ -139,17 +183,29 @@ final class RedisKeyCommands {
       this.context = session.context().named(entry.requestId());
     }
 
+    /** Runs the later steps. */
+    CompletionStage<Supplier<Responses>> after(CompletionStage<Void> read) {
+      return read.thenCompose(_ -> create())
+          .thenCompose(_ -> increment(1))
+          .handle((_, failure) -> () -> finish(failure));
+    }
+
     CompletionStage<Void> read() {
       Set<Permission> needed = EnumSet.noneOf(Permission.class);
-      requests.forEach(request -> needed.add(permission(request.action())));
-      boolean reads = needed.contains(Permission.READ);
-      if (!reads && (first instanceof Create || first instanceof Increment)) {
+      requests.forEach(request -> needed.add(permission(request)));
+      boolean readsKey = needed.contains(Permission.READ);
+      if (!readsKey && (first instanceof Create || first instanceof Increment)) {
         return done(); // The later steps check the permission and read what they need.
       }
       // EXPIRE often follows every INCR, and is not worth a quorum round trip.
-      Consistency consistency = reads ? Consistency.LINEARIZABLE : Consistency.LOCAL;
+      Consistency consistency = readsKey ? Consistency.LINEARIZABLE : Consistency.LOCAL;
+      return read(
+          reads.find(login, entry.requestId(), needed, requests.getFirst().key(), consistency));
+    }
+
+    CompletionStage<Void> read(CompletionStage<Result<Optional<CounterStatus>>> finding) {
       return step(
-          sequences.find(login, entry.requestId(), needed, requests.getFirst().key(), consistency),
+          finding,
           found -> {
             found.ifPresent(this::observe);
             return done();
@@ -161,7 +217,7 @@ final class RedisKeyCommands {
         return done();
       }
       return step(
-          sequences.begin(login, entry.requestId(), requests.getFirst().key(), create),
+          sets.set(login, entry.requestId(), requests.getFirst().key(), create),
           result -> {
             observe(result.stored());
             created = result.succeeded();
@@ -174,11 +230,14 @@ final class RedisKeyCommands {
 
     CompletionStage<Void> increment(int attempt) {
       int count = requests.stream().mapToInt(RedisKeyRequest::count).sum();
-      if (problem != null || count == 0) {
+      if (problem != null || requests.stream().noneMatch(r -> r.action() instanceof Increment)) {
         return done();
       }
+      if (count == 0) {
+        return incrementByZero();
+      }
       return step(
-          sequences.issue(
+          increments.issue(
               context,
               first instanceof Create ? login.afterChange() : login,
               requests.getFirst().key(),
@@ -191,9 +250,7 @@ final class RedisKeyCommands {
             if (!numbers.arePlain()) {
               problem = IncrementBatch.notPlain(name);
             } else if (numbers.areConsecutive()) {
-              counter = numbers.last() - count;
-              exists |= counter > 0; // Another client has created it since the first step.
-              value = exists && counter >= 0 ? OptionalLong.of(counter) : OptionalLong.empty();
+              continueAfter(numbers.last() - count);
             } else if (attempt < IncrementBatch.ATTEMPTS_MAX) {
               return increment(attempt + 1);
             } else {
@@ -203,25 +260,50 @@ final class RedisKeyCommands {
           });
     }
 
+    private CompletionStage<Void> incrementByZero() {
+      if (exists) {
+        continueAfter(value.orElse(-1)); // A sequence that starts at 0 has no value yet.
+        return done();
+      }
+      return step(
+          sets.set(login, entry.requestId(), requests.getFirst().key(), AT_ZERO),
+          result -> {
+            readValue(result.stored());
+            continueAfter(value.orElse(-1));
+            return done();
+          });
+    }
+
+    private void continueAfter(long last) {
+      counter = last;
+      exists |= last > 0; // Another client has created it since the first step.
+      value = exists && last >= 0 ? OptionalLong.of(last) : OptionalLong.empty();
+    }
+
     /** A client that may only issue needs the expiry commands for dated keys. */
-    private Permission permission(RedisKeyRequest.Action action) {
+    private Permission permission(RedisKeyRequest request) {
+      RedisKeyRequest.Action action = request.action();
       if (action == Read.TIME_TO_LIVE) {
         Caller caller = context.caller();
         boolean onlyReads =
             caller.may(Permission.READ, name) && !caller.may(Permission.ISSUE, name);
         return onlyReads ? Permission.READ : Permission.ISSUE;
       }
-      return action instanceof Read ? Permission.READ : Permission.ISSUE;
+      return action instanceof Read || request.readsValue() ? Permission.READ : Permission.ISSUE;
     }
 
     private void observe(CounterStatus status) {
       stored = status;
       exists = true;
-      if (requests.stream().anyMatch(request -> request.action() == Read.VALUE)) {
-        switch (PlainRule.last(status)) {
-          case Result.Success<OptionalLong>(OptionalLong last) -> value = last;
-          case Result.Failure<OptionalLong>(Problem unknown) -> problem = unknown;
-        }
+      if (requests.stream().anyMatch(RedisKeyRequest::readsValue)) {
+        readValue(status);
+      }
+    }
+
+    private void readValue(CounterStatus status) {
+      switch (PlainRule.last(status)) {
+        case Result.Success<OptionalLong>(OptionalLong last) -> value = last;
+        case Result.Failure<OptionalLong>(Problem unknown) -> problem = unknown;
       }
     }
 
@@ -251,11 +333,19 @@ final class RedisKeyCommands {
         }
         return this::write;
       }
-      return (request, out) -> {
-        if (created && request.action() instanceof Create) {
-          write(request, out); // The key stays although a later step failed.
-        } else {
-          out.error(error);
+      return new Responses() {
+        @Override
+        public void write(RedisKeyRequest request, RespWriter out) {
+          if (created && request.action() instanceof Create) {
+            Execution.this.write(request, out); // The key stays although a later step failed.
+          } else {
+            out.error(error);
+          }
+        }
+
+        @Override
+        public boolean isRetryable() {
+          return problem != null && problem.retryable();
         }
       };
     }
@@ -272,9 +362,16 @@ final class RedisKeyCommands {
         case Expire(boolean applies) -> out.number(exists && applies ? 1 : 0);
         case Read.VALUE -> value.ifPresentOrElse(n -> out.text(Long.toString(n)), out::nil);
         case Read.EXISTENCE -> out.number(exists ? 1 : 0);
-        case Read.TYPE -> out.simpleString(exists ? "string" : "none");
+        case Read.TYPE -> out.simpleString(type());
         case Read.TIME_TO_LIVE -> out.number(exists ? NO_EXPIRY : NO_KEY);
       }
+    }
+
+    private String type() {
+      if (!exists) {
+        return "none";
+      }
+      return stored != null && PlainRule.isHash(stored) ? "hash" : "string";
     }
 
     private void writeCreated(Verb verb, Create create, RespWriter out) {

@@ -22,10 +22,15 @@ record RedisKeyRequest(Verb verb, RedisKey key, Action action) {
   private static final Set<String> EXPIRY_OPTIONS = Set.of("EX", "PX", "EXAT", "PXAT");
   private static final Set<String> EXPIRE_CONDITIONS = Set.of("NX", "XX", "GT", "LT");
 
+  /** The year 2286, which spares a clock. */
+  private static final long NOW_MILLIS_MAX = 10_000_000_000_000L;
+
   /** What a command does. */
   sealed interface Action {}
 
-  /** Takes {@code count} consecutive numbers. */
+  /**
+   * Takes {@code count} consecutive numbers. With 0 it reads the key, and creates a missing one.
+   */
   record Increment(int count) implements Action {}
 
   /**
@@ -53,13 +58,11 @@ record RedisKeyRequest(Verb verb, RedisKey key, Action action) {
 
   /** Parses a command that is about a key and has a valid number of words. */
   static RedisKeyRequest parse(Verb verb, RedisCommand command) throws RefusedCommandException {
-    if (command.bytes(1).length == 0) {
-      throw new RefusedCommandException("ERR an empty key can't name a sequence");
-    }
+    RedisKey key = key(command);
     Action action =
         switch (verb) {
           case INCR -> new Increment(1);
-          case INCRBY -> increment(command.text(2));
+          case INCRBY -> increment(command.text(2), Verb.SET);
           case GET, MGET -> Read.VALUE;
           case EXISTS -> Read.EXISTENCE;
           case TYPE -> Read.TYPE;
@@ -67,14 +70,21 @@ record RedisKeyRequest(Verb verb, RedisKey key, Action action) {
           case SET, MSET -> set(command);
           case SETNX -> new Create(last(command.text(2)), true, false);
           case SETEX, PSETEX -> {
-            requirePositiveTime(verb, command.text(2));
+            requirePositiveTime(verb, verb.name(), command.text(2));
             yield new Create(last(command.text(3)), false, true);
           }
-          case EXPIRE, PEXPIRE, EXPIREAT, PEXPIREAT -> expire(command);
+          case EXPIRE, PEXPIRE, EXPIREAT, PEXPIREAT -> expire(verb, command);
           case PERSIST -> new Expire(false);
           default -> throw new IllegalArgumentException(verb + " is not about a key");
         };
-    return new RedisKeyRequest(verb, new RedisKey(command.bytes(1)), action);
+    return new RedisKeyRequest(verb, key, action);
+  }
+
+  static RedisKey key(RedisCommand command) throws RefusedCommandException {
+    if (command.bytes(1).length == 0) {
+      throw new RefusedCommandException("ERR an empty key can't name a sequence");
+    }
+    return new RedisKey(command.bytes(1));
   }
 
   NamespaceName name() {
@@ -86,11 +96,22 @@ record RedisKeyRequest(Verb verb, RedisKey key, Action action) {
     return action instanceof Increment(int count) ? count : 0;
   }
 
-  private static Increment increment(String text) throws RefusedCommandException {
-    long count = DecimalText.parse(text).orElse(0);
-    if (count < 1 || count > IssueRequest.COUNT_MAX) {
+  /** Returns whether the response is the key's value from before the command. */
+  boolean readsValue() {
+    return action == Read.VALUE || action.equals(new Increment(0));
+  }
+
+  /** Parses an increment. The error for a large one recommends the command {@code raising}. */
+  static Increment increment(String text, Verb raising) throws RefusedCommandException {
+    long count = integer(text);
+    if (count < 0 || count > IssueRequest.COUNT_MAX) {
       throw new RefusedCommandException(
-          "ERR increment must be 1 to %d: numbers only rise".formatted(IssueRequest.COUNT_MAX));
+          "ERR increment must be 0 to %d: %s"
+              .formatted(
+                  IssueRequest.COUNT_MAX,
+                  count < 0
+                      ? "numbers only rise"
+                      : "to continue after %d, send %s with that value".formatted(count, raising)));
     }
     return new Increment((int) count);
   }
@@ -101,7 +122,7 @@ record RedisKeyRequest(Verb verb, RedisKey key, Action action) {
     boolean expiring = false;
     int next = 3;
     while (next < command.size()) {
-      String option = command.text(next++).toUpperCase(Locale.ROOT);
+      String option = command.keyword(next++);
       if (option.equals("NX")) {
         ifAbsent = true;
       } else if (option.equals("KEEPTTL") && !expiring) {
@@ -110,7 +131,7 @@ record RedisKeyRequest(Verb verb, RedisKey key, Action action) {
           && !expiring
           && !keepsExpiry
           && next < command.size()) {
-        requirePositiveTime(Verb.SET, command.text(next++));
+        requirePositiveTime(Verb.SET, option, command.text(next++));
         expiring = true;
       } else {
         throw new RefusedCommandException(
@@ -120,7 +141,7 @@ record RedisKeyRequest(Verb verb, RedisKey key, Action action) {
     return new Create(last(command.text(2)), ifAbsent, expiring);
   }
 
-  private static long last(String text) throws RefusedCommandException {
+  static long last(String text) throws RefusedCommandException {
     OptionalLong last = DecimalText.parse(text);
     if (last.isEmpty() || last.getAsLong() >= SequenceRule.VALUE_MAX) {
       throw new RefusedCommandException(
@@ -130,10 +151,10 @@ record RedisKeyRequest(Verb verb, RedisKey key, Action action) {
     return last.getAsLong();
   }
 
-  private static Expire expire(RedisCommand command) throws RefusedCommandException {
+  private static Expire expire(Verb verb, RedisCommand command) throws RefusedCommandException {
     Set<String> conditions = new HashSet<>();
     for (int i = 3; i < command.size(); i++) {
-      conditions.add(command.text(i).toUpperCase(Locale.ROOT));
+      conditions.add(command.keyword(i));
     }
     if (!EXPIRE_CONDITIONS.containsAll(conditions)) {
       throw new RefusedCommandException("ERR Unsupported option; use NX, XX, GT or LT");
@@ -146,23 +167,49 @@ record RedisKeyRequest(Verb verb, RedisKey key, Action action) {
       throw new RefusedCommandException(
           "ERR GT and LT options at the same time are not compatible");
     }
-    var _ = time(command.text(2));
+    requireTime(verb, verb.name(), integer(command.text(2)));
     return new Expire(!conditions.contains("XX") && !conditions.contains("GT"));
   }
 
-  private static void requirePositiveTime(Verb verb, String text) throws RefusedCommandException {
-    if (time(text) <= 0) {
-      throw new RefusedCommandException(
-          "ERR invalid expire time in '%s' command"
-              .formatted(verb.name().toLowerCase(Locale.ROOT)));
+  private static void requirePositiveTime(Verb verb, String form, String text)
+      throws RefusedCommandException {
+    long time = integer(text);
+    if (time <= 0) {
+      throw invalidTime(verb);
+    }
+    requireTime(verb, form, time);
+  }
+
+  /**
+   * Refuses a time that overflows as Unix milliseconds.
+   *
+   * @param form the command or option, which begins with P for milliseconds, and ends in AT unless
+   *     the time counts from now
+   */
+  private static void requireTime(Verb verb, String form, long time)
+      throws RefusedCommandException {
+    long unitMillis = form.startsWith("P") ? 1 : 1_000;
+    long baseMillis = form.endsWith("AT") ? 0 : NOW_MILLIS_MAX;
+    if (time > (Long.MAX_VALUE - baseMillis) / unitMillis || time < Long.MIN_VALUE / unitMillis) {
+      throw invalidTime(verb);
     }
   }
 
-  private static long time(String text) throws RefusedCommandException {
+  private static RefusedCommandException invalidTime(Verb verb) {
+    return new RefusedCommandException(
+        "ERR invalid expire time in '%s' command".formatted(verb.name().toLowerCase(Locale.ROOT)));
+  }
+
+  /** Accepts only the shortest text of a number, so neither {@code +5} nor {@code 05}. */
+  static long integer(String text) throws RefusedCommandException {
     try {
-      return Long.parseLong(text);
+      long value = Long.parseLong(text);
+      if (Long.toString(value).equals(text)) {
+        return value;
+      }
     } catch (NumberFormatException e) {
-      throw new RefusedCommandException(NOT_AN_INTEGER);
+      // Refused below.
     }
+    throw new RefusedCommandException(NOT_AN_INTEGER);
   }
 }

@@ -110,9 +110,9 @@ public final class RedisServer {
                 content.proxies());
     this.requestIds = new RequestIds(content.random());
     CommandLog commandLog = new CommandLog(content.registry(), content.ticker(), connections::size);
-    Sequences sequences = new Sequences(content.node(), waiting);
-    this.increaseCommands = new IncrementCommands(sequences, commandLog);
-    this.keyCommands = new RedisKeyCommands(sequences, commandLog);
+    KeyAccess access = new KeyAccess(content.node(), waiting);
+    this.increaseCommands = new IncrementCommands(access, commandLog);
+    this.keyCommands = new RedisKeyCommands(access, commandLog);
     this.connectionCommands = new ConnectionCommands(content.node(), waiting, commandLog);
     this.eventLoops =
         new MultiThreadIoEventLoopGroup(
@@ -179,6 +179,7 @@ public final class RedisServer {
             .channel(type)
             .handler(clients.acceptLimit())
             .childOption(ChannelOption.SO_KEEPALIVE, true)
+            .childOption(ChannelOption.ALLOW_HALF_CLOSURE, true)
             .childHandler(new PipelineInitializer())
             .bind(new InetSocketAddress(address.host(), address.port()))
             .awaitUninterruptibly();

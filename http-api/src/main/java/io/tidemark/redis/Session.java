@@ -11,8 +11,8 @@ import java.net.InetAddress;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The state of one connection: its credential, name and protocol version. The caller is identified
- * again whenever the access rules change. Confined to the connection's event loop.
+ * The state of one connection: its credential, name, database and protocol version. The caller is
+ * identified again whenever the access rules change. Confined to the connection's event loop.
  */
 final class Session {
 
@@ -28,6 +28,7 @@ final class Session {
   private RequestContext context = new RequestContext(Caller.ANYONE, "");
   private String name = "";
   private boolean resp3;
+  private boolean otherDatabase;
   private boolean closing;
   private volatile boolean ended;
 
@@ -80,6 +81,15 @@ final class Session {
     resp3 = version3;
   }
 
+  /** Returns whether the client's last {@code SELECT} was for a database that doesn't exist. */
+  boolean wantsOtherDatabase() {
+    return otherDatabase;
+  }
+
+  void setWantsOtherDatabase(boolean other) {
+    otherDatabase = other;
+  }
+
   Counters.Login login() {
     return new Counters.Login(credential, counters, requester);
   }
@@ -109,6 +119,7 @@ final class Session {
     authenticate(credential(null));
     name = "";
     resp3 = false;
+    otherDatabase = false;
   }
 
   /** Returns the caller's context, without a request id. */

@@ -35,20 +35,22 @@ final class SetAdvice {
                     .formatted(last, mark));
   }
 
-  /** Returns the command that creates a key whose first number is {@code start}. */
-  static String create(NamespaceKey key, long start) {
+  /** Returns the command that creates a key or a hash. */
+  static String create(NamespaceKey key, SequenceRule rule) {
+    if (rule.hasUnprintedSeries()) {
+      return command("put", key, "kind=sequence series_counter=unprinted");
+    }
+    long start = rule.start();
     String from = start == SequenceRule.DEFAULT.start() ? "" : " start=" + start;
     return command("put", key, "kind=sequence mode=monotonic" + from);
   }
 
-  /** Explains how to recreate a deleted key so that it issues nothing below {@code start}. */
-  static String recreate(NamespaceKey key, long start) {
-    String advice =
-        "use another key, or create it with its old mode (%s)"
-            .formatted(command("put", key, "kind=sequence mode=OLD_MODE"));
+  /** Explains how to bring a deleted key back so that it issues nothing below {@code start}. */
+  static String undelete(NamespaceKey key, long start) {
+    String advice = "use another key, or bring it back with: " + command("undelete", key, "");
     return start == SequenceRule.DEFAULT.start()
         ? advice
-        : "%s and then run: %s".formatted(advice, raise(key, start));
+        : "%s; if it is then below %d, run: %s".formatted(advice, start, raise(key, start));
   }
 
   /** Returns the command that makes {@code next} the next number. */
@@ -58,6 +60,7 @@ final class SetAdvice {
 
   private static String command(String verb, NamespaceKey key, String arguments) {
     String tenant = key.tenant().equals(TenantId.DEFAULT) ? "" : " --tenant " + key.tenant();
-    return "tidemark namespace %s %s %s%s".formatted(verb, key.name(), arguments, tenant);
+    String words = "%s %s".formatted(key.name(), arguments).strip();
+    return "tidemark namespace %s %s%s".formatted(verb, words, tenant);
   }
 }

@@ -1,9 +1,8 @@
 package io.tidemark.redis;
 
 import io.tidemark.redis.QueuedCommands.OnConnection;
-import io.tidemark.redis.QueuedCommands.OnKey;
-import io.tidemark.redis.RedisKeyCommands.Responses;
-import java.util.Objects;
+import io.tidemark.redis.QueuedCommands.OnData;
+import java.util.List;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -129,21 +128,32 @@ final class TransactionCommands {
       out.error("EXECABORT Transaction discarded because of previous errors. First: " + error);
       return null;
     }
+    if (!transaction.hashRequests().isEmpty()) {
+      return keyCommands
+          .hashes()
+          .runAtomically(session, transaction.hashRequests())
+          .thenApply(finish -> late -> write(transaction, finish.get(), late));
+    }
     if (transaction.requests().isEmpty()) {
-      write(transaction, null, out);
+      write(transaction, (_, _) -> {}, out);
       return null;
     }
+    List<RedisKeyRequest> requests = transaction.requests();
     return keyCommands
-        .run(session, Verb.EXEC, transaction.requests())
-        .thenApply(responses -> late -> write(transaction, responses.get(), late));
+        .run(session, Verb.EXEC, requests)
+        .thenApply(finish ->
+            late -> {
+              RedisKeyCommands.Responses ofKey = finish.get();
+              write(transaction, (index, to) -> ofKey.write(requests.get(index), to), late);
+            });
   }
 
-  private void write(QueuedCommands transaction, @Nullable Responses responses, RespWriter out) {
+  private void write(QueuedCommands transaction, IndexedResponses responses, RespWriter out) {
+    int index = 0;
     out.array(transaction.queued().size());
     for (QueuedCommands.Queued queued : transaction.queued()) {
       switch (queued) {
-        case OnKey(RedisKeyRequest request) ->
-            Objects.requireNonNull(responses).write(request, out);
+        case OnData _ -> responses.write(index++, out);
         case OnConnection(Verb verb, _) when verb == Verb.UNWATCH -> out.simpleString("OK");
         case OnConnection(Verb verb, RedisCommand command) -> {
           // Only AUTH and HELLO respond later, and they are never queued.

@@ -19,7 +19,7 @@ enum Verb {
   SETNX(3, 3),
   SETEX(4, 4),
   PSETEX(4, 4),
-  EXISTS(2, 2),
+  EXISTS(2, CommandReader.WORDS_MAX),
   TYPE(2, 2),
   EXPIRE(3, CommandReader.WORDS_MAX),
   PEXPIRE(3, CommandReader.WORDS_MAX),
@@ -30,13 +30,21 @@ enum Verb {
   PTTL(2, 2),
   EXPIRETIME(2, 2),
   PEXPIRETIME(2, 2),
+  HINCRBY(4, 4),
+  HGET(3, 3),
+  HMGET(3, CommandReader.WORDS_MAX),
+  HEXISTS(3, 3),
+  HSET(4, CommandReader.WORDS_MAX),
+  HSETNX(4, 4),
+  HDEL(3, CommandReader.WORDS_MAX),
+  HSCAN(3, CommandReader.WORDS_MAX),
   MULTI(1, 1),
   EXEC(1, 1),
   DISCARD(1, 1),
   WATCH(2, CommandReader.WORDS_MAX),
   UNWATCH(1, 1),
   AUTH(2, 3),
-  HELLO(1, 8),
+  HELLO(1, CommandReader.WORDS_MAX),
   PING(1, 2),
   ECHO(2, 2),
   CLIENT(2, CommandReader.WORDS_MAX),
@@ -53,7 +61,14 @@ enum Verb {
 
   private static final String NO_DECREMENT = "numbers only rise: INCR and INCRBY give them";
   private static final String LIST = "run: tidemark namespace list";
-  private static final String DELETE = "run: tidemark namespace delete NAME";
+  private static final String FIELDS =
+      "a hash can have millions of fields: page through them with HSCAN";
+  private static final String DELETE =
+      "a counter never starts again: raise it with SET, or use a new key; to retire it, run:"
+          + " tidemark namespace delete NAME";
+  private static final String NO_CLUSTER =
+      "this instance has cluster support disabled: connect to any node as to a single server";
+  private static final String BYTE_ORDER_MARK = "\uFEFF";
 
   /** Advice for some unsupported commands. */
   private static final Map<String, String> ADVICE =
@@ -65,8 +80,13 @@ enum Verb {
           Map.entry("DEL", DELETE),
           Map.entry("UNLINK", DELETE),
           Map.entry("KEYS", LIST),
+          Map.entry("HGETALL", FIELDS),
+          Map.entry("HKEYS", FIELDS),
+          Map.entry("HVALS", FIELDS),
+          Map.entry("HLEN", FIELDS),
+          Map.entry("HMSET", "send HSET, which takes the same arguments"),
           Map.entry("SCAN", LIST),
-          Map.entry("CLUSTER", "connect to any node as to a single server, not to a cluster"),
+          Map.entry("CLUSTER", NO_CLUSTER),
           Map.entry("SENTINEL", "connect to any node as to a single server"));
 
   /**
@@ -92,7 +112,10 @@ enum Verb {
   }
 
   boolean takes(int words) {
-    return words >= wordsMin && words <= wordsMax && (this != MSET || words % 2 == 1);
+    return words >= wordsMin
+        && words <= wordsMax
+        && (this != MSET || words % 2 == 1)
+        && (this != HSET || words % 2 == 0);
   }
 
   /** Returns whether the command is allowed before authentication. */
@@ -111,14 +134,30 @@ enum Verb {
     };
   }
 
+  /** Returns whether the first argument is a hash. */
+  boolean isHashCommand() {
+    return switch (this) {
+      case HINCRBY, HGET, HMGET, HEXISTS, HSET, HSETNX, HDEL, HSCAN -> true;
+      default -> false;
+    };
+  }
+
   /** Returns whether the command creates or raises one key. */
   boolean isSet() {
     return this == SET || this == SETNX || this == SETEX || this == PSETEX;
   }
 
-  /** Returns whether more keys can follow the first. */
-  boolean takesSeveralKeys() {
-    return this == MGET || this == MSET;
+  /** Returns whether a command of this many words runs {@linkplain KeyByKey key by key}. */
+  boolean runsKeyByKey(int words) {
+    return this == MGET || this == MSET || (this == EXISTS && words > 2);
+  }
+
+  /**
+   * Returns whether a command's name shows that the connection speaks HTTP. A web page can make a
+   * browser send a request whose body has commands, but one of these lines always precedes it.
+   */
+  static boolean isHttp(String name) {
+    return name.equals("POST") || name.equals("HOST:");
   }
 
   /** Returns the error for an unsupported command. Clients match on its first words. */
@@ -129,8 +168,12 @@ enum Verb {
     }
     String shown = name.substring(0, Math.min(name.length(), NAME_LENGTH_MAX));
     String advice =
-        ADVICE.getOrDefault(
-            name, "Tidemark only gives out numbers here: INCR, INCRBY, GET, and SET key value NX");
+        name.startsWith(BYTE_ORDER_MARK)
+            ? "it begins with a byte order mark: save the file without one"
+            : ADVICE.getOrDefault(
+                name,
+                "Tidemark only gives out numbers here: INCR, INCRBY, HINCRBY, GET, and SET key"
+                    + " value NX");
     return "ERR unknown command '%s'; %s".formatted(shown, advice);
   }
 

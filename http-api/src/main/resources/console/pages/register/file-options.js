@@ -35,7 +35,8 @@ export function optionsCard(upload, layout) {
   function column(role) {
     const picked = upload.options.find(({ name, value }) => name === 'column' && value.startsWith(`${role}=`));
     const value = picked?.value.slice(role.length + 1) ?? layout.columns[role];
-    return field({ name: role, label: COLUMNS[role], value, options: [['', 'no column'], ...headings] }, 'file');
+    const names = !value || headings.includes(value) ? headings : [...headings, value]; // It may have no heading.
+    return field({ name: role, label: COLUMNS[role], value, options: [['', 'no column'], ...names] }, 'file');
   }
 
   /** @param {Omit<Field, 'label'>} spec */

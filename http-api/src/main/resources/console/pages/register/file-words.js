@@ -39,6 +39,8 @@ export const LABELS = {
 export function questionOf({ name, value }) {
   if (name === 'state') return `What does “${value.slice(0, value.lastIndexOf('='))}” mean?`;
   if (name === 'cancelled_if') return `Does “${value.replace('=(never)', '')}” show cancellations?`;
+  if (name === 'column' && value.startsWith('id=')) return "Which column has the documents' numbers?";
+  if (name === 'column' && value.startsWith('ref=')) return 'Which column has the orders?';
   return name === 'date_format' ? 'How are the dates written?' : 'Which is right?';
 }
 

@@ -9,6 +9,7 @@ import { href } from '../../core/router.js';
 import { can } from '../../core/session.js';
 import { empty, failure, loaded, tabs } from '../../ui/parts.js';
 import { retentionNotice } from '../retention.js';
+import { isUnprinted } from '../rule-fields.js';
 
 export const ALL_PERIODS = 'all';
 export const CHOICES_MAX = 1000;
@@ -18,9 +19,10 @@ export const isGapless = (namespace) => namespace.mode === 'gapless';
 
 /**
  * An opaque template prints its values in an order of its own, so no other system's last ID has a place in it.
- * @param {{ kind?: string, template?: string | null }} rule
+ * @param {{ kind?: string, template?: string | null, series_counter?: string | null }} rule
  */
-export const isContinuable = ({ kind, template }) => kind === 'sequence' && !template?.includes('{opaque');
+export const isContinuable = (rule) =>
+  rule.kind === 'sequence' && !isUnprinted(rule) && !rule.template?.includes('{opaque');
 
 /** @type {{ name: string, tab: string, offered: (namespace: Namespace) => boolean }[]} */
 const TABS = [
@@ -47,6 +49,8 @@ export function registerTab(view, name, current, open) {
 
   /** @param {Namespace} namespace */
   function framed(namespace) {
+    if (isUnprinted(namespace))
+      return () => empty('No documents', "It counts in unprinted series, which the namespace's page lists.");
     const links = TABS.filter(({ offered }) => offered(namespace)).map((each) => ({
       name: each.name,
       page: path`/documents/${name}` + each.tab,

@@ -7,6 +7,7 @@ import { path } from '../../core/api.js';
 import { code, count, NONE } from '../../ui/format.js';
 import { badge } from '../../ui/parts.js';
 import { nameCell, namespaceList } from '../namespaces.js';
+import { isUnprinted } from '../rule-fields.js';
 import { ALL_PERIODS, isGapless } from './frame.js';
 import { allPeriodsUrl, lazyTotals } from './unexplained.js';
 
@@ -32,7 +33,7 @@ export function registersPage(view) {
         'number',
       ],
     ],
-    (page) => page.toSorted((a, b) => Number(isGapless(b)) - Number(isGapless(a))),
+    (page) => page.filter((each) => !isUnprinted(each)).toSorted((a, b) => Number(isGapless(b)) - Number(isGapless(a))),
   );
   return {
     title: 'Documents',

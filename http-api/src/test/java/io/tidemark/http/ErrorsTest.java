@@ -150,7 +150,7 @@ final class ErrorsTest extends SharedServer {
   }
 
   @ParameterizedTest
-  @CsvSource({"POST,/generate", "PUT,/v1/namespaces/a"})
+  @CsvSource({"POST,/generate", "POST,/v1/namespaces/default/preview"})
   void contentEncodingIsIgnoredIfNothingIsCompressed(String method, String path) throws Exception {
     for (String body : List.of("", "{}")) {
       String coding = body.isEmpty() ? "gzip" : "identity";

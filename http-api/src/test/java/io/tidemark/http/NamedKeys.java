@@ -57,6 +57,11 @@ public final class NamedKeys implements Admission {
         tenant, new AccessCommand.CreateKey(key.id(), key.hash(), name, grants, List.of(), 0, 0));
   }
 
+  /** Sets the limits of a tenant that has a key. */
+  public void limit(TenantId tenant, TenantLimits limits) {
+    commit(TenantId.DEFAULT, new AccessCommand.PutTenant(tenant, limits));
+  }
+
   public void revoke(String name) {
     commit(Objects.requireNonNull(tenants.get(name)), new AccessCommand.RevokeKey(key(name).id()));
   }

@@ -37,6 +37,16 @@ final class NamespacesTest extends SharedServer {
   private static final String NAME = "orders";
 
   @Test
+  void anEmptyRuleFileCreatesNoNamespace() throws Exception {
+    for (String empty : List.of("", " \n", "\ufeff", "null")) {
+      Reply refused = server.put(ORDERS, empty);
+      assertEquals(422, refused.status());
+      assertTrue(refused.body().contains("send a rule"), refused::body);
+    }
+    assertEquals(404, server.get(ORDERS).status());
+  }
+
+  @Test
   void createReturns201AndUpdateReturns200WithTheStoredRule() throws Exception {
     server.node.member().peers.upToDate(FakePeers.N1, FakePeers.N2);
     Reply created = server.put(ORDERS, SEQUENCE);
@@ -536,7 +546,6 @@ final class NamespacesTest extends SharedServer {
   @ParameterizedTest
   @ValueSource(
       strings = {
-        "",
         "{}",
         "{\"description\":\"invoices of 2027\"}",
         "{\"max\":\"9999\"}",
@@ -556,7 +565,7 @@ final class NamespacesTest extends SharedServer {
 
   @Test
   void aRuleWithoutAKindUpdatesANamespaceOfTheDefaultKind() throws Exception {
-    server.put(ORDERS, "");
+    server.put(ORDERS, "{}");
     Reply changed = server.put(ORDERS, "{\"description\":\"tickets\"}", "If-Match", "\"1\"");
     assertEquals(200, changed.status(), changed.body());
     assertEquals("tickets", changed.json().path("description").asString());

@@ -201,7 +201,7 @@ final class ObservationTest extends SharedServer {
                             16,
                             4_096,
                             new TlsState("prefer", 1_700_000_000_000L),
-                            new HistoryReport(List.of(), List.of("n3")),
+                            new HistoryReport(List.of(), List.of("n3"), false),
                             null,
                             new Zones("a", "b"),
                             false,

@@ -4,10 +4,11 @@ import io.tidemark.core.command.Envelope;
 import io.tidemark.core.namespace.NamespaceCommand;
 import io.tidemark.core.namespace.NamespaceRecord;
 import io.tidemark.core.namespace.NamespaceRule;
-import io.tidemark.core.namespace.Precondition;
+import io.tidemark.core.restore.Restoration.NamespaceBounds;
 import io.tidemark.core.value.NamespaceKey;
 import io.tidemark.core.value.NamespaceName;
 import io.tidemark.core.value.NodeName;
+import io.tidemark.core.value.Precondition;
 import io.tidemark.core.value.TenantId;
 import io.tidemark.node.InMemoryMember;
 import io.tidemark.node.InMemoryNode;
@@ -106,6 +107,12 @@ public final class ObservedNode implements NodeServices, AutoCloseable {
       stateReport = null;
       traffic = List.of();
     }
+  }
+
+  /** Restores as the command does by default, which holds every namespace. */
+  void restoreWithHolds() {
+    real = real.restore(1_000, new NamespaceBounds(List.of(), List.of(), List.of(), 0));
+    keys.reset();
   }
 
   /** See {@link InMemoryNode#restore}. */

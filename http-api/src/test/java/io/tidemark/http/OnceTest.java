@@ -10,6 +10,7 @@ import io.tidemark.node.service.Idempotency;
 import java.net.http.HttpRequest.BodyPublishers;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A request that has a name can be made again, and a document has one number. */
@@ -77,15 +78,20 @@ final class OnceTest extends SharedServer {
   }
 
   @ParameterizedTest
-  @ValueSource(
-      strings = {
-        "{\"namespace\":\"a\",\"series\":\"\"}",
-        "{\"namespace\":\"a\",\"series\":\"a/b\"}",
-        "{\"format\":\"ulid\",\"series\":\"x\"}"
-      })
-  void anInvalidSeriesIsRefused(String body) throws Exception {
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          {"namespace":"a","series":""}    | series_invalid
+          {"namespace":"a","series":"a/b"} | series_invalid
+          {"format":"ulid","series":"x"}   | request_invalid
+          {"format":"ulid","series":["x"]} | request_invalid
+          """)
+  void anInvalidSeriesIsRefused(String body, String code) throws Exception {
+    createNamespace(
+        "a", "{\"kind\":\"sequence\",\"mode\":\"monotonic\",\"template\":\"{series}-{seq}\"}");
     Reply refused = server.post("/generate", body);
-    assertProblem(refused, 422, "request_invalid");
+    assertProblem(refused, 422, code);
     assertEquals("series", refused.json().at("/errors/0/field").asString());
   }
 

@@ -29,7 +29,7 @@ import tools.jackson.databind.JsonNode;
  */
 final class QueryParametersTest extends SharedServer {
 
-  private static final String READS = "GET .*|.*/(check|decode|preview|reconcile)";
+  private static final String READS = "GET .*|.*/(check|decode|preview|read|reconcile)";
   private static final Set<String> NUMBERING = Set.of("IDs", "Namespaces", "Transactions");
 
   static Stream<String> apiRoutes() {
@@ -222,7 +222,8 @@ final class QueryParametersTest extends SharedServer {
     return name.matches(
         switch (group(operation)) {
           case "numbering" ->
-              "closed_through|overwrite|immediate_retention|spelling|deleted|ending|include_names";
+              "closed_through|overwrite|immediate_retention|spelling|deleted|ending|include_names"
+                  + "|nothing_else_issued|if_absent";
           case "Events" -> "include_ids";
           case "Files" -> "overwrite";
           case "Cluster" -> "step_limit|time|pattern|skip_bound|second_spellings";

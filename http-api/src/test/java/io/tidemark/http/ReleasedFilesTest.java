@@ -1,18 +1,21 @@
 package io.tidemark.http;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import java.net.URLEncoder;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvFileSource;
 import tools.jackson.databind.JsonNode;
 
 /**
- * A file that a release imported correctly is still imported, with the same documents and without a
- * question. {@code imports.tsv} has what those releases recorded.
+ * A file that a release imported correctly still gives the same documents. The only question is for
+ * the column of the IDs, if several fit. {@code imports.tsv} has what those releases recorded.
  */
 final class ReleasedFilesTest extends SharedServer {
 
@@ -20,12 +23,17 @@ final class ReleasedFilesTest extends SharedServer {
 
   @ParameterizedTest(name = "{0}")
   @CsvFileSource(resources = "/released/imports.tsv", delimiter = '\t', numLinesToSkip = 1)
-  void theFileGivesTheSameDocuments(String file, String releases, String documents)
-      throws Exception {
+  void theFileGivesTheSameDocuments(
+      String file, String releases, @Nullable String answer, String documents) throws Exception {
     createNamespace("sales", "{\"kind\":\"sequence\",\"mode\":\"gapless\",\"template\":\"{seq}\"}");
     String text = Files.readString(Path.of("src/test/resources/released/files", file));
+    String route = DOCUMENTS + "/import-file?allow_missing_refs=true";
 
-    JsonNode report = ok(server.post(DOCUMENTS + "/import-file?allow_missing_refs=true", text));
+    JsonNode report = ok(server.post(route, text));
+    if (answer != null) {
+      assertEquals(List.of(answer), report.path("suggested_options").findValuesAsString("value"));
+      report = ok(server.post(route + "&column=" + URLEncoder.encode(answer, UTF_8), text));
+    }
 
     assertEquals(List.of(), report.required("problems").findValuesAsString("detail"), releases);
     assertEquals(

@@ -92,6 +92,15 @@ final class RequestContextTest extends SharedServer {
   }
 
   @Test
+  void seedingAndDeletingSeriesCarryTheContext() throws Exception {
+    createNamespace("a", "{\"kind\":\"sequence\",\"series_counter\":\"unprinted\"}");
+    enforceAccess();
+    change("POST", "/v1/namespaces/a/series/seed", "{\"series\":[{\"name\":\"s\",\"last\":7}]}");
+    change("POST", "/v1/namespaces/a/series/delete", "{\"series\":[\"s\"]}");
+    change("DELETE", "/v1/namespaces/a/series/s", "");
+  }
+
+  @Test
   void anUploadAndAnExplanationCarryTheContext() throws Exception {
     createNamespace("a", GAPLESS);
     enforceAccess();

@@ -57,6 +57,25 @@ final class SearchAnswersTest extends SharedServer {
   }
 
   @Test
+  void aNumberOfAnUnprintedSeriesIsNotSaidToBeUnissued() throws Exception {
+    sequence("inbox", "'series_counter':'unprinted'");
+    post("/generate", "{'namespace':'inbox','series':'ann','count':5}");
+
+    for (String text : List.of("3", "inbox 3")) {
+      JsonNode matches = search(text).path("matches");
+      assertEquals(
+          List.of(),
+          matches
+              .valueStream()
+              .filter(match ->
+                  match.hasNonNull("number") && match.path("namespace").asString().equals("inbox"))
+              .toList(),
+          text);
+    }
+    assertAnswer("CN-3 was never issued", "credit note 3");
+  }
+
+  @Test
   void aDocumentIsFoundByWordsAndPartsTheNewestPeriodFirst() throws Exception {
     assertAnswer(
         "INV-2026-000031 was issued for old-b",

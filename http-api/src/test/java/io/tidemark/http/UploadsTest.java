@@ -83,24 +83,66 @@ final class UploadsTest extends SharedServer {
     String file = "Type,Num,Memo\nSale,1,\nSale,2,Voided\nCheque,88100,\nCheque,88101,\nSale,3,";
     String options = suggestion(upload("dry_run=true", file));
 
-    assertEquals("cancelled_if=Memo=Voided&allow_missing_refs=true&where=Type=Sale", options);
+    assertEquals("cancelled_if=Memo=Voided&column=ref=&where=Type=Sale", options);
     assertEquals(1, upload(options + "&dry_run=true", file).cancelled());
     assertEquals("4", upload(options, file).lines().getFirst().nextId());
     assertEquals(List.of("issued", "cancelled", "issued"), listed("state"));
   }
 
   @Test
-  void aColumnThatCouldHaveTheRefsIsAQuestion() throws Exception {
-    String file = "Invoice no,Order,Due,Shop,Fee\n1,o1,2026-01-05,s1,1.50\n2,o2,2026-01-06,s1,2.50";
+  void theQuestionAboutTheRefsOffersEveryOtherColumn() throws Exception {
+    String file =
+        "Invoice no,Date,Total,Order,,\n1,2026-01-05,1.50,abc,s1,\n2,2026-01-06,2.50,def,s1,";
     FileImportReport report = upload("", file);
 
     assertEquals("column=ref=", suggestion(report));
     assertTrue(report.suggestedOptions().getFirst().needsAnswer());
-    assertEquals(List.of("ref=Order"), report.suggestedOptions().getFirst().alternatives());
+    assertEquals(
+        List.of("ref=Order", "ref=column 5", "ref=Total", "ref=Date"),
+        report.suggestedOptions().getFirst().alternatives());
     FileImportReport without = upload("column=ref=&dry_run=true", file);
     assertEquals(2, without.imported());
     assertTrue(without.warnings().stream().anyMatch(each -> each.contains("without a ref")));
     assertEquals(2, upload("column=ref=Order", file).imported());
+  }
+
+  @Test
+  void theIdsAreAskedForFirstAndTheAnswerDecidesWhatIsOfferedForTheRefs() throws Exception {
+    String file = "Order ID;Invoice ID\n11;1\n12;2";
+
+    FileImportReport first = upload("", file);
+    assertEquals("column=id=Invoice ID", suggestion(first));
+    assertEquals(List.of("id=Order ID"), first.suggestedOptions().getFirst().alternatives());
+    assertEquals(
+        List.of("ref=Order ID"),
+        upload("column=id=Invoice+ID", file).suggestedOptions().getFirst().alternatives());
+    assertEquals(
+        List.of("ref=Invoice ID"),
+        upload("column=id=Order+ID", file).suggestedOptions().getFirst().alternatives());
+    assertEquals(List.of(), listed("id"));
+
+    upload("column=id=Invoice+ID&column=ref=Order+ID", file);
+    JsonNode retry = ok(server.post("/generate", "{\"namespace\":\"sales\",\"ref\":\"12\"}"));
+    assertEquals("2", retry.path("id").asString());
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"/import-file", "/reconcile"})
+  void theQuestionAboutTheIdsDoesNotDependOnWhetherItsFirstAnswerWorks(String route)
+      throws Exception {
+    JsonNode report =
+        ok(server.post(DOCUMENTS + route, "Nr.;Rg.-Nr.;Datum\n11;1;1.3.2026\nx2;2;31.2.2026"));
+
+    assertEquals(List.of("unreadable_file"), report.path("problems").findValuesAsString("code"));
+    assertEquals(List.of("id=Nr."), report.path("suggested_options").findValuesAsString("value"));
+    assertEquals("id=Rg.-Nr.", report.at("/suggested_options/0/alternatives/0").asString());
+  }
+
+  @Test
+  void aDraftThatCountsAsIssuedNeedsAValidNumber() throws Exception {
+    FileImportReport report = upload("state=Draft=issued", "id,ref,state\n1,a,paid\nD-2,b,Draft");
+
+    assertEquals(List.of("foreign_id"), report.problems().stream().map(RowProblem::code).toList());
   }
 
   @ParameterizedTest
@@ -126,7 +168,9 @@ final class UploadsTest extends SharedServer {
         BQ|1|20260120
         """;
 
-    assertEquals("where=JournalCode=VE", suggestion(upload("allow_missing_refs=true", file)));
+    assertEquals(
+        "where=JournalCode=VE",
+        suggestion(upload("allow_missing_refs=true&column=id=PieceRef", file)));
   }
 
   @Test

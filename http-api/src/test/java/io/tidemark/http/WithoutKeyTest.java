@@ -122,6 +122,39 @@ final class WithoutKeyTest extends SharedServer {
     assertEquals(changes, server.node.changes().size());
   }
 
+  @Test
+  void noRouteServesAPageWhoseNameWasPointedAtTheNode() throws Exception {
+    createNamespace("orders", GAPLESS);
+    int changes = server.node.changes().size();
+    for (String route : AccessTest.ROUTES) {
+      if (!AccessTest.PUBLIC_ROUTES.contains(route)) {
+        String line = route.replaceAll("\\{[^}]*}", "orders");
+        assertEquals(403, statusByName(line, ""), route);
+        assertEquals(401, statusByName(line, "X-API-Key: wrong\r\n"), route);
+      }
+    }
+    assertEquals(changes, server.node.changes().size());
+  }
+
+  @Test
+  void underAnUnknownNameTheConsoleLoadsAndWorksWithAKey() throws Exception {
+    root = createRootKey();
+    assertEquals(200, statusByName("GET /console/namespaces", ""));
+    assertEquals(200, statusByName("POST /generate", "X-API-Key: " + root + "\r\n"));
+    asRoot("PUT", "/v1/access", "{'mode':'enforce'}");
+    assertEquals(401, statusByName("GET /v1/caller", ""));
+  }
+
+  /** Sends what a browser sends over plain HTTP for a page of {@code news.example}. */
+  private static int statusByName(String line, String headers) throws Exception {
+    String origin = line.startsWith("GET ") ? "" : "Origin: http://news.example\r\n";
+    String response =
+        server.raw(
+            "%s HTTP/1.1\r\nHost: news.example\r\nAccept-Language: en\r\n%s%s\r\n"
+                .formatted(line, origin, headers));
+    return Integer.parseInt(response.substring(9, 12));
+  }
+
   /** Gives another tenant data of each kind, and the default tenant a secret. */
   private void fill(String mode) throws Exception {
     root = createRootKey();

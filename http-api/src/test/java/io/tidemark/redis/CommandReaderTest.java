@@ -89,6 +89,7 @@ final class CommandReaderTest {
             "*1\r\n$65537\r\n",
             "*2\r\n$40000\r\n" + "a".repeat(40_000) + "\r\n$40000\r\n",
             "*-1\r\n",
+            "*01\r\n",
             "*1\r\n$-1\r\n",
             "*1\r\n:4\r\n",
             "*1\r\n$4\r\nPINGPONG\r\n")) {
@@ -106,6 +107,25 @@ final class CommandReaderTest {
     assertEquals(List.of("incr", "orders"), words(reader.read(typed)));
     assertEquals(List.of("PING"), words(reader.read(typed)));
     assertNull(reader.read(typed));
+  }
+
+  @Test
+  void removesQuotesAndReadsEscapes() throws MalformedCommandException {
+    String line = "a\\n 'b \\'\\n' c\"\\x41\\xZ\\t\\\"\" \"\"\r\n";
+
+    assertEquals(
+        List.of("a\\n", "b '\\n", "cAxZ\t\"", ""),
+        words(reader.read(Unpooled.wrappedBuffer(bytes(line)))));
+  }
+
+  @Test
+  void rejectsUnbalancedQuotesAndZeroBytes() {
+    for (String line : List.of("SET \"a 1", "SET 'a'b 1", "SET \"a\\\"", "S\0E\0T\0")) {
+      assertThrows(
+          MalformedCommandException.class,
+          () -> new CommandReader().read(Unpooled.wrappedBuffer(bytes(line + "\r\n"))),
+          line);
+    }
   }
 
   private static List<String> words(@Nullable RedisCommand command) {

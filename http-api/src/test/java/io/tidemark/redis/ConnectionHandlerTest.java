@@ -4,6 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.read.ListAppender;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
@@ -45,6 +48,8 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.slf4j.LoggerFactory;
 
 /** Tests the exact bytes of a connection's responses. */
 final class ConnectionHandlerTest {
@@ -56,7 +61,7 @@ final class ConnectionHandlerTest {
       new WaitingRequests(new LoadControl(NodeLimits.DEFAULT, System::nanoTime), 32, 0, 0);
   private final SimpleMeterRegistry registry = new SimpleMeterRegistry();
   private final CommandLog journal = new CommandLog(registry, System::nanoTime, () -> 1);
-  private final Sequences sequences = new Sequences(node, waiting);
+  private final KeyAccess access = new KeyAccess(node, waiting);
   private final Flushes flushes = new Flushes();
   private final EmbeddedChannel channel = new EmbeddedChannel(flushes, handler());
 
@@ -78,8 +83,8 @@ final class ConnectionHandlerTest {
             new RequestIds(RandomGenerator.of("L64X128MixRandom")).series(),
             InetAddress.getLoopbackAddress(),
             5),
-        new IncrementCommands(sequences, journal),
-        new RedisKeyCommands(sequences, journal),
+        new IncrementCommands(access, journal),
+        new RedisKeyCommands(access, journal),
         new ConnectionCommands(node, waiting, journal));
   }
 
@@ -211,8 +216,8 @@ final class ConnectionHandlerTest {
 
     // 2 and 8 to 16, then 17 and 19 to 27 are burned.
     assertResponses(":37\r\n", "INCRBY n 10");
-    assertRefused("ERR increment must be 1 to 10000", "INCRBY n 10001");
-    assertRefused("ERR increment must be 1 to 10000", "INCRBY n -1");
+    assertRefused("ERR increment must be 0 to 10000", "INCRBY n 10001");
+    assertRefused("ERR increment must be 0 to 10000", "INCRBY n -1");
   }
 
   @Test
@@ -293,6 +298,7 @@ final class ConnectionHandlerTest {
         assertRefused("NOAUTH Authentication required", shortest(verb));
       }
     }
+    assertResponses("+RESET\r\n", "RESET"); // One of them was SELECT 1.
     assertRefused("NOAUTH Authentication required", "HELLO 3");
     assertRefused("WRONGPASS credentials_invalid: the credential is neither", "AUTH default wrong");
     assertRefused(
@@ -374,6 +380,24 @@ final class ConnectionHandlerTest {
   }
 
   @Test
+  void theFirstClientInClusterModeIsLogged() {
+    Logger logger = (Logger) LoggerFactory.getLogger(ConnectionCommands.class);
+    ListAppender<ILoggingEvent> logged = new ListAppender<>();
+    logged.start();
+    logger.addAppender(logged);
+    try {
+      assertRefused("ERR unknown command 'CLUSTER'", "CLUSTER SLOTS");
+      assertRefused("ERR unknown command 'CLUSTER'", "CLUSTER SHARDS");
+    } finally {
+      logger.detachAppender(logged);
+    }
+
+    String thread = Thread.currentThread().getName(); // Other tests run beside this one.
+    assertEquals(
+        1, logged.list.stream().filter(event -> event.getThreadName().equals(thread)).count());
+  }
+
+  @Test
   void aPendingTokenKeyIsNotTheNodesFailure() {
     node.put("n", FROM_MEMORY);
     assertResponses(":1\r\n", "INCR n");
@@ -438,8 +462,8 @@ final class ConnectionHandlerTest {
   @Test
   void aPipelineTakesOnlySparePlacesAmongTheRequestsThatWaitForIds() {
     Shares ids = node.load().ids().shares();
-    assertTrue(ids.tryAcquire("other", ids.capacity() / 4 - 2));
-    assertEquals(2, sequences.sparePlaces());
+    assertTrue(ids.tryAcquire("other", KeyAccess.WAITING_IDS_MAX - 2));
+    assertEquals(2, access.togetherMax());
   }
 
   @Test
@@ -497,10 +521,11 @@ final class ConnectionHandlerTest {
   }
 
   /** A web page can make a browser send such a request to a local port. */
-  @Test
-  void requestsOfAnotherProtocolHaveNoEffect() {
+  @ParameterizedTest
+  @ValueSource(strings = {"POST / HTTP/1.1", "PUT / HTTP/1.1\r\nhost: localhost"})
+  void requestsOfAnotherProtocolHaveNoEffect(String head) {
     channel.writeInbound(
-        Unpooled.copiedBuffer("POST / HTTP/1.1\r\n\r\nINCR a\r\n", StandardCharsets.US_ASCII));
+        Unpooled.copiedBuffer(head + "\r\n\r\nINCR a\r\n", StandardCharsets.US_ASCII));
     channel.runPendingTasks();
 
     assertFalse(channel.isActive());

@@ -10,7 +10,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
-/** {@code MGET} and {@code MSET} do what the single commands do. */
+/** {@code MGET}, {@code MSET} and {@code EXISTS} do what the single commands do. */
 final class KeyByKeyTest {
 
   @AutoClose private final ObservedNode node = new ObservedNode();
@@ -24,6 +24,17 @@ final class KeyByKeyTest {
         INCR b => :21
         MGET a missing b a => ['15', nil, '21', '15']
         INCR a => :16
+        """);
+  }
+
+  @Test
+  void existsCountsEachKeyAsOftenAsItIsNamed() {
+    redis.expect(
+        """
+        MSET a 0 b 1 => +OK
+        EXISTS a missing b a => :3
+        MULTI => +OK
+        EXISTS a b => -ERR a transaction is atomic for one key only.*
         """);
   }
 
@@ -65,7 +76,7 @@ final class KeyByKeyTest {
         MSET a 1 b => -ERR wrong number of arguments for 'mset' command
         MSET a 1 b two => -ERR value is not an integer.*
         MULTI => +OK
-        MSET a 1 => -ERR MSET isn't atomic; send the commands without MULTI.*
+        MSET a 1 => -ERR .* MSET runs key by key; send the commands without MULTI.*
         EXEC => -EXECABORT .*
         EXISTS a => :0
         """);

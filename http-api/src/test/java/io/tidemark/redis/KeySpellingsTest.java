@@ -1,7 +1,7 @@
 package io.tidemark.redis;
 
-import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.tidemark.access.Grant;
 import io.tidemark.access.Grants;
@@ -11,25 +11,28 @@ import io.tidemark.core.incarnation.IncarnationCommand;
 import io.tidemark.core.limit.LimitCommand;
 import io.tidemark.core.namespace.KeySpelling;
 import io.tidemark.core.value.FeatureLevel;
+import io.tidemark.core.value.NamespaceName;
+import io.tidemark.core.value.Precondition;
 import io.tidemark.core.value.TenantId;
 import io.tidemark.http.ObservedNode;
 import io.tidemark.node.InMemoryNode;
 import io.tidemark.node.config.MasterKeyConfig;
+import io.tidemark.node.namespace.NamespaceService;
+import io.tidemark.node.service.request.Problem;
+import io.tidemark.node.service.request.ProblemException;
 import io.tidemark.node.service.request.RequestContext;
-import java.lang.reflect.InvocationHandler;
-import java.lang.reflect.Proxy;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Each spelling of a new key is a counter, and no key ever moves to another counter. */
 final class KeySpellingsTest {
@@ -85,40 +88,119 @@ final class KeySpellingsTest {
     redis.expect("INCR a:B => :502\nINCR a:b => :22");
   }
 
-  /** The upgrade ends, and another spelling takes the name, just after the given call. */
-  @ParameterizedTest
-  @CsvSource({
-    "home, INCR a:B => :1, 2",
-    "home, GET a:B => nil, 1",
-    "home, SETNX a:B 500 => :1, 501",
-    "home, SET a:B 500 => +OK, 501",
-    "get, INCR a:B => :1, 2",
-    "get, SETNX a:B 500 => :1, 501",
-    "get, SET a:B 500 => +OK, 501",
-  })
-  void aProvisionalHomeIsGivenUpIfAnotherSpellingTookIt(String call, String command, long next) {
-    node.reset(new InMemoryNode(FeatureLevel.KEY_SPELLINGS - 1, MasterKeyConfig.NONE));
-    AtomicBoolean upgraded = new AtomicBoolean();
-    Counters real = new MemberCounters(node);
-    InvocationHandler overtaken =
-        (_, method, arguments) -> {
-          Object result = method.invoke(real, arguments);
-          if (method.getName().equals(call) && !upgraded.getAndSet(true)) {
-            finishUpgrade();
-            allowSecondSpellings();
-            var client = (Counters.Client) arguments[0];
-            real.createNew(client, new RedisKey("a:b".getBytes(US_ASCII)), 21).orThrow();
-          }
-          return result;
-        };
-    Counters late =
-        (Counters)
-            Proxy.newProxyInstance(
-                Counters.class.getClassLoader(), new Class<?>[] {Counters.class}, overtaken);
+  @Test
+  void theHashedNameOfAKeyIsRefusedEvenIfTheKeyIsOnlySeededOrDeleted() {
+    redis.expect("INCRBY a:b 6 => :6\nSET seeded 40 => +OK\nINCR gone => :1");
+    node.delete("gone");
 
-    try (TestConnection other = new TestConnection(node, () -> 0, late)) {
-      other.expect(command);
-      other.expect("INCR a:B => :%d\nINCR a:b => :21".formatted(next));
+    List.of("a:b", "seeded", "gone").forEach(this::assertHashedNameIsRefused);
+
+    expectUncached("INCR a:b => :7\nINCR seeded => :41\nINCR gone => :2");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"order:id", "ORDER.ID", "shop:42:Customer:Orders:last_number"})
+  void soIsThatOfAKeyThatCountsInANamespaceFromHttp(String key) {
+    node.put(KeySpelling.fold(key), PlainRule.startingAt(1));
+    redis.expect("INCR %s => :1".formatted(key));
+
+    assertHashedNameIsRefused(key);
+
+    expectUncached("INCR %s => :2".formatted(key));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"shop:customerId", "INVOICE:NUMBER"})
+  void aKeyThatTheSearchMissesNeverGetsALowerNumber(String key) {
+    String increment = "INCR %s => ".formatted(key);
+    node.put(KeySpelling.fold(key), PlainRule.startingAt(1));
+    redis.expect("INCRBY %s 6 => :6".formatted(key));
+
+    node.put(hashed(key), PlainRule.startingAt(1));
+    expectUncached(increment + ":7");
+    node.put(hashed(key), PlainRule.startingAt(1, "changed"));
+    redis.expect("INCR %s => :1".formatted(hashed(key)));
+    expectUncached(increment + "-ERR .* namespace delete %s .*".formatted(hashed(key)));
+    node.delete(hashed(key));
+
+    expectUncached(increment + ":8");
+  }
+
+  @Test
+  void aNameThatOnlyLooksHashedIsFree() {
+    node.put("a", PlainRule.startingAt(1));
+    redis.expect("INCR a => :1\nINCR b => :1\nINCR a-0123456789abcdef => :1");
+    node.put("b-0123456789abcdef", PlainRule.startingAt(5));
+    redis.expect("INCR b-0123456789abcdef => :5\nINCR a => :2\nINCR b => :2");
+    expectUncached("INCR {a} => :1\nINCR {a} => :2\nINCR a => :3");
+  }
+
+  @Test
+  void aKeyStaysInAHashedNameThatCameFirst() {
+    redis.expect("INCR %s => :1".formatted(hashed("a:b")));
+    redis.expect("INCR a:b => :2");
+    node.put("a.b", PlainRule.startingAt(100));
+    expectUncached("INCR a:b => :3\nINCR A:b => :100");
+  }
+
+  @Test
+  void belowLevel14AKeyContinuesInTheHigherOfItsTwoNamespaces() {
+    node.reset(new InMemoryNode(FeatureLevel.GUARDED_HASHED_NAMES - 1, MasterKeyConfig.NONE));
+    redis.expect("INCRBY a 6 => :6\nSET seeded 40 => +OK\nSET moved 5 => +OK");
+    node.put(hashed("a"), PlainRule.startingAt(1));
+    node.put(hashed("seeded"), PlainRule.startingAt(1));
+    node.put(hashed("moved"), PlainRule.startingAt(100));
+
+    expectUncached("INCR a => :7\nINCR seeded => :41\nINCR moved => :100");
+    finishUpgrade(FeatureLevel.GUARDED_HASHED_NAMES);
+    node.put(hashed("moved"), PlainRule.startingAt(100, "it can still be changed"));
+    node.delete("a");
+    expectUncached("INCR a => :8\nINCR seeded => :42\nINCR moved => :101");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"true, 3, 7", "true, 6, 7", "true, 9, 10", "false, 3, 7", "false, 9, 10"})
+  void aKeyWhoseNamespacesHaveBothIssuedIsRefusedUntilTheLowerIsDeleted(
+      boolean createdByKey, int inHashed, int next) {
+    node.reset(new InMemoryNode(FeatureLevel.GUARDED_HASHED_NAMES - 1, MasterKeyConfig.NONE));
+    if (!createdByKey) {
+      node.put("a", PlainRule.startingAt(1));
+    }
+    // In a pipeline, different keys take effect in any order.
+    redis.expect("INCRBY a 6 => :6");
+    redis.expect("INCRBY %s %d => :%2$d".formatted(hashed("a"), inHashed));
+    String lower = inHashed < 6 ? hashed("a") : "a";
+
+    expectUncached("INCR a => -ERR .* namespace delete %s --tenant default".formatted(lower));
+    node.delete(lower);
+
+    expectUncached("INCR a => :" + next);
+    redis.expect("INCR a => :" + (next + 1));
+  }
+
+  private void assertHashedNameIsRefused(String key) {
+    String refusal = " => -ERR rule_invalid: .* is the hashed name of a Redis key .*";
+    redis.expect("INCR " + hashed(key) + refusal + "\nSET " + hashed(key) + " 0" + refusal);
+    var put =
+        assertThrows(
+            ProblemException.class,
+            () ->
+                node.serving()
+                    .namespaces()
+                    .put(
+                        RequestContext.ofNode(),
+                        new NamespaceName(hashed(key)),
+                        PlainRule.startingAt(1),
+                        Precondition.none(),
+                        false,
+                        new NamespaceService.Options(false, false)));
+    assertEquals(Problem.Code.RULE_INVALID, put.problem().code());
+  }
+
+  /** Runs a script as a node does that has just started. */
+  private void expectUncached(String script) {
+    try (TestConnection fresh = new TestConnection(node)) {
+      fresh.expect(script);
     }
   }
 
@@ -159,9 +241,11 @@ final class KeySpellingsTest {
   @Test
   void anUpgradedClusterKeepsItsKeysAndRefusesSecondSpellingsUntilAnOperatorOptsIn() {
     node.reset(new InMemoryNode(FeatureLevel.KEY_SPELLINGS - 1, MasterKeyConfig.NONE));
-    redis.expect("INCR old:A => :1\nINCR old:a => :2\nINCR gone:A => :1");
+    node.put("old.a", PlainRule.startingAt(3));
+    node.put("gone.a", PlainRule.startingAt(1));
+    finishUpgrade(FeatureLevel.KEY_SPELLINGS);
+    redis.expect("INCR gone:A => :1");
     node.delete("gone.a");
-    finishUpgrade();
     redis.expect(
         """
         INCR OLD.a => :3
@@ -199,11 +283,8 @@ final class KeySpellingsTest {
     }
   }
 
-  private void finishUpgrade() {
-    node.real()
-        .commit(
-            RequestContext.ofNode(),
-            new IncarnationCommand.FinishUpgrade(FeatureLevel.KEY_SPELLINGS));
+  private void finishUpgrade(int level) {
+    node.real().commit(RequestContext.ofNode(), new IncarnationCommand.FinishUpgrade(level));
   }
 
   private void allowSecondSpellings() {

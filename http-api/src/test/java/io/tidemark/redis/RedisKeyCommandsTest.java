@@ -13,6 +13,7 @@ import io.tidemark.core.access.TenantLimits;
 import io.tidemark.core.access.TenantRecord;
 import io.tidemark.core.limit.LimitCommand;
 import io.tidemark.core.line.GapRecord;
+import io.tidemark.core.namespace.Kind;
 import io.tidemark.core.namespace.NamespaceRule;
 import io.tidemark.core.namespace.SequenceMode;
 import io.tidemark.core.namespace.SequenceRule;
@@ -48,6 +49,17 @@ final class RedisKeyCommandsTest {
   @AutoClose private final TestConnection redis = new TestConnection(node);
 
   @Test
+  void aNamespaceOfTimestampsIsNoKey() {
+    node.put("events", NamespaceRule.of(Kind.TIMESTAMP));
+    redis.expect(
+        """
+        INCR events => -.* is of kind timestamp.*
+        GET events => -.* is of kind timestamp.*
+        SET events 5 => -.* is of kind timestamp.*
+        """);
+  }
+
+  @Test
   void anExpiryIsAcceptedAndTheKeyKeepsCounting() {
     redis.expect(
         """
@@ -68,6 +80,72 @@ final class RedisKeyCommandsTest {
         EXPIRETIME order:20261225 => :-1
         PEXPIRETIME order:20261225 => :-1
         INCR order:20261225 => :2
+        """);
+  }
+
+  @Test
+  void anIncrementByZeroReadsTheKeyAndCreatesAMissingOne() {
+    node.put("held", NamespaceRule.of(SequenceRule.DEFAULT));
+    redis.expect(
+        """
+        INCRBY a 0 => :0
+        SETNX a 9 => :0
+        INCRBY a 5 => :5
+        INCRBY a 0 => :5
+        INCR a => :6
+        INCRBY held 0 => -WRONGTYPE .*the last number of held is unknown.*
+        """);
+    node.delete("a");
+    redis.expect("INCRBY a 0 => :6\nINCR a => :7");
+  }
+
+  @Test
+  void anIncrementByZeroNeedsThePermissionToRead() {
+    redis.expect("INCR a => :1");
+    node.keys.create("reader", TenantId.DEFAULT, new Grants(List.of(new Grant(Role.READER))));
+    node.keys.create("issuer", TenantId.DEFAULT, new Grants(List.of(new Grant(Role.ISSUER))));
+    redis.expect(
+        """
+        AUTH reader => +OK
+        INCRBY a 0 => :1
+        INCRBY missing 0 => -NOPERM .*
+        AUTH issuer => +OK
+        INCRBY a 0 => -NOPERM .*
+        """);
+  }
+
+  @Test
+  void noKeyIsServedAfterARefusedSelect() {
+    String refused = " => -ERR DB index is out of range.*";
+    redis.expect(
+        """
+        SET a 100 => +OK
+        CONFIG GET save databases => ['databases', '1']
+        SELECT 2$
+        INCR a$
+        MGET a$
+        PING => +PONG
+        SELECT 0 => +OK
+        MULTI => +OK
+        SELECT 2$
+        INCR a$
+        EXEC => -EXECABORT .*
+        SET a 9000$
+        RESET => +RESET
+        INCR a => :101
+        """
+            .replace("$", refused));
+    node.keys.create("admin", TenantId.DEFAULT, new Grants(List.of(new Grant(Role.ADMIN))));
+    redis.expect("SELECT 2 => -NOAUTH .*\nAUTH admin => +OK\nINCR a" + refused);
+  }
+
+  @Test
+  void aRefusalNamesTheWayOut() {
+    redis.expect(
+        """
+        INCRBY a 48211 => -ERR increment must be 0 to 10000: to continue after 48211, send SET .*
+        DEL a => -ERR unknown command 'DEL'; a counter never starts again: raise it with SET.*
+        CLUSTER SLOTS => -ERR .*cluster support disabled: connect to any node as to a single server
         """);
   }
 
@@ -232,7 +310,7 @@ final class RedisKeyCommandsTest {
     node.delete("k");
     redis.expect(
         """
-        SETNX k 99 => -ERR rule_frozen.*
+        SETNX k 99 => -ERR rule_frozen: .* after it was used.* undelete k; .* raise k 100
         EXISTS k => :0
         SET k 99 => +OK
         INCR k => :100
@@ -356,7 +434,9 @@ final class RedisKeyCommandsTest {
     node.delete("k");
     redis.expect("SET k 99 => -ERR rule_frozen: .* raise k 100");
     // A raise to the old start would be refused.
-    redis.expect("INCR k => -ERR rule_frozen: .* mode=OLD_MODE\\)");
+    redis.expect("INCR k => -ERR rule_frozen: .* tidemark namespace undelete k");
+    node.serving().namespaces().undelete(RequestContext.ofNode(), new NamespaceName("k"));
+    assertTrue(Long.parseLong(redis.send(List.of("INCR k")).getFirst().substring(1)) > 6);
   }
 
   @Test
@@ -393,7 +473,7 @@ final class RedisKeyCommandsTest {
         INCR n => -NOPERM .*: tidemark namespace put n kind=sequence mode=monotonic
         """);
     String advice =
-        SetAdvice.recreate(new NamespaceKey(new TenantId("acme"), new NamespaceName("k")), 48_212);
+        SetAdvice.undelete(new NamespaceKey(new TenantId("acme"), new NamespaceName("k")), 48_212);
     assertTrue(advice.endsWith("tidemark namespace raise k 48212 --tenant acme"), advice);
   }
 
@@ -458,7 +538,7 @@ final class RedisKeyCommandsTest {
       }
       if (verb.isKeyCommand() && verb.takes(command.size())) {
         try {
-          assertEquals(verb, RedisKeyRequest.parse(verb, new RedisCommand(command, false)).verb());
+          assertEquals(verb, RedisKeyRequest.parse(verb, new RedisCommand(command)).verb());
           parsed++;
         } catch (RefusedCommandException e) {
           assertTrue(e.error().startsWith("ERR "), e.error());

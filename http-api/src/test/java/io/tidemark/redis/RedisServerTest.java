@@ -1,6 +1,8 @@
 package io.tidemark.redis;
 
+import static java.util.stream.Collectors.joining;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertLinesMatch;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -8,10 +10,11 @@ import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.tidemark.core.namespace.NamespaceCommand;
 import io.tidemark.core.namespace.NamespaceRule;
 import io.tidemark.core.namespace.Numbering;
-import io.tidemark.core.namespace.Precondition;
 import io.tidemark.core.namespace.SequenceRule;
+import io.tidemark.core.namespace.SeriesCounter;
 import io.tidemark.core.value.NamespaceName;
 import io.tidemark.core.value.NodeName;
+import io.tidemark.core.value.Precondition;
 import io.tidemark.http.capacity.ClientLimits;
 import io.tidemark.http.edge.TrustedProxies;
 import io.tidemark.node.InMemoryNode;
@@ -32,10 +35,14 @@ import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.random.RandomGenerator;
+import java.util.stream.IntStream;
 import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLSocketFactory;
 import javax.net.ssl.TrustManagerFactory;
+import org.awaitility.Awaitility;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
@@ -49,13 +56,18 @@ final class RedisServerTest {
 
   @AutoClose private final InMemoryNode node = new InMemoryNode();
 
-  private static HostPort freeAddress() throws IOException {
+  static HostPort freeAddress() throws IOException {
     try (ServerSocket socket = new ServerSocket(FIRST_PORT, 1, InetAddress.getLoopbackAddress())) {
       return new HostPort("127.0.0.1", socket.getLocalPort());
     }
   }
 
   private RedisServer start(HostPort address, @Nullable TlsFiles tls) throws IOException {
+    return start(node, address, tls);
+  }
+
+  static RedisServer start(InMemoryNode node, HostPort address, @Nullable TlsFiles tls)
+      throws IOException {
     return RedisServer.start(
         new RedisServer.Dependencies(
             node,
@@ -89,6 +101,44 @@ final class RedisServerTest {
     assertThrows(IOException.class, () -> new Socket(address.host(), address.port()).close());
   }
 
+  /** Sends a file as {@code nc -N} does. */
+  private static List<String> sendFile(Socket socket, String text) throws IOException {
+    socket.setSoTimeout(RESPONSE_MILLIS_MAX);
+    socket.getOutputStream().write(text.getBytes(StandardCharsets.UTF_8));
+    socket.shutdownOutput();
+    return new String(socket.getInputStream().readAllBytes(), StandardCharsets.UTF_8)
+        .lines()
+        .toList();
+  }
+
+  private static String seeds(String prefix) {
+    return IntStream.range(0, 60).mapToObj(i -> "SET " + prefix + i + " 50\n").collect(joining());
+  }
+
+  @Test
+  void aSeedFileIsServedToItsEnd() throws IOException {
+    HostPort address = freeAddress();
+    RedisServer server = start(address, null);
+    try (Socket many = new Socket(address.host(), address.port());
+        Socket odd = new Socket(address.host(), address.port());
+        Socket empty = new Socket(address.host(), address.port());
+        Socket check = new Socket(address.host(), address.port())) {
+      assertEquals(Collections.nCopies(60, "+OK"), sendFile(many, seeds("k")));
+      assertLinesMatch(
+          List.of(
+              "-ERR unknown command .*byte order mark.*",
+              "-ERR unknown command '#'.*",
+              "-ERR unknown command 'DEL'.*",
+              "+OK",
+              "-ERR Protocol error: the last command is incomplete.*"),
+          sendFile(odd, "\uFEFFSET a 1\n# old shop\nDEL b\nSET \"b\" 20\nSET c 48"));
+      assertEquals(List.of(), sendFile(empty, ""));
+      assertEquals(List.of(":51", ":21", ":0"), sendFile(check, "INCR k59\nINCR b\nEXISTS c\n"));
+    } finally {
+      server.stop();
+    }
+  }
+
   @Test
   void leakedConnectionsMakeRoomForNewOnes() throws IOException {
     HostPort address = freeAddress();
@@ -118,7 +168,7 @@ final class RedisServerTest {
     SequenceRule rule =
         SequenceRule.DEFAULT
             .withStart(9)
-            .withNumbering(new Numbering(0, false, false, List.of(), 1));
+            .withNumbering(new Numbering(0, false, SeriesCounter.SEPARATE, List.of(), 1));
     node.commit(
         RequestContext.ofNode(),
         new NamespaceCommand.PutNamespace(
@@ -149,6 +199,17 @@ final class RedisServerTest {
         Socket clear = new Socket(address.host(), address.port())) {
       assertEquals(":1\r\n+OK\r\n", send(socket, "INCR a"));
       assertEquals("", plaintextResponse(clear));
+      SSLSocketFactory sockets = trusting.getSocketFactory();
+      try (Socket file = sockets.createSocket(address.host(), address.port())) {
+        var _ = sendFile(file, seeds("k"));
+      }
+      Awaitility.await()
+          .atMost(Duration.ofMillis(RESPONSE_MILLIS_MAX))
+          .untilAsserted(() -> {
+            try (Socket check = sockets.createSocket(address.host(), address.port())) {
+              assertEquals(":1\r\n+OK\r\n", send(check, "EXISTS k59"));
+            }
+          });
     } finally {
       server.stop();
     }

@@ -45,7 +45,7 @@ final class TestConnection implements AutoCloseable {
     load = new LoadControl(NodeLimits.DEFAULT, ticker);
     waiting = new WaitingRequests(load, 8 + 2 * Turns.ON_CPU, 0, 0);
     CommandLog journal = new CommandLog(new SimpleMeterRegistry(), System::nanoTime, () -> 1);
-    Sequences sequences = new Sequences(node, waiting);
+    KeyAccess access = new KeyAccess(node, waiting);
     channel =
         new EmbeddedChannel(
             new ConnectionHandler(
@@ -55,8 +55,8 @@ final class TestConnection implements AutoCloseable {
                     new RequestIds(RandomGenerator.of("L64X128MixRandom")).series(),
                     InetAddress.getLoopbackAddress(),
                     1),
-                new IncrementCommands(sequences, journal),
-                new RedisKeyCommands(sequences, journal),
+                new IncrementCommands(access, journal),
+                new RedisKeyCommands(access, journal),
                 new ConnectionCommands(node, waiting, journal)));
   }
 

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 
 /** Clocks that jump, by libfaketime (the package {@code faketime}). */
 @ExtendWith(ClusterLogs.class)
-@Tag("slow")
+@Tag("release")
 final class ClockIT {
   private static final Duration HOUR = Duration.ofHours(1);
   private static final Duration TIME_OFF_MAX = Duration.ofMinutes(2);

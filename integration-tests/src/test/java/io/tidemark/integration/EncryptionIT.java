@@ -52,6 +52,7 @@ final class EncryptionIT {
   }
 
   @Test
+  @Tag("release")
   void aRunningClusterIsEncryptedRotatesItsKeysAndGrows() throws Exception {
     create(RealCluster.of(3, 1));
     startAll();

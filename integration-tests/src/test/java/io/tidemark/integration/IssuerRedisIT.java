@@ -11,11 +11,18 @@ import io.tidemark.tools.FreePorts;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpRequest.BodyPublishers;
+import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -26,6 +33,7 @@ import redis.clients.jedis.DefaultJedisClientConfig;
 import redis.clients.jedis.HostAndPort;
 import redis.clients.jedis.Jedis;
 import redis.clients.jedis.exceptions.JedisDataException;
+import redis.clients.jedis.params.ScanParams;
 import redis.clients.jedis.params.SetParams;
 
 /** Tests the Redis port of a real issuer, whose voter has none and enforces access control. */
@@ -129,6 +137,60 @@ final class IssuerRedisIT {
       transaction.expire("dated", 60);
       transaction.get("dated");
       assertEquals(List.of("OK", 5L, 1L, "5"), transaction.exec());
+    }
+  }
+
+  @Test
+  void hashesWorkWithTheClientsPermissions() {
+    try (Jedis app = connect(newKey("--role", "counter", "--namespace", "rooms*"));
+        Jedis root = connect(voter().key())) {
+      assertNull(app.hget("rooms", "a"));
+      assertEquals(5, app.hincrBy("rooms", "a", 5));
+      assertEquals(1, app.hincrBy("Rooms", "a", 1));
+      assertEquals(2, app.hset("rooms", Map.of("b", "20", "ü/+ ?", "30")));
+      assertEquals(0, app.hsetnx("rooms", "b", "99"));
+      assertError("NOPERM", () -> app.hset("rooms", "b", "99"));
+      assertError("NOPERM", () -> app.hdel("rooms", "b"));
+      assertError("WRONGTYPE", () -> app.incr("rooms"));
+      assertEquals(0, root.hset("rooms", "b", "99"));
+      assertEquals(1, root.hdel("rooms", "a"));
+      try (var transaction = app.multi()) {
+        transaction.hincrBy("rooms", "a", 2);
+        transaction.hincrBy("rooms", "b", 1);
+        assertEquals(List.of(7L, 100L), transaction.exec());
+      }
+      assertEquals(List.of("30", "7"), app.hmget("rooms", "ü/+ ?", "a"));
+
+      var first = app.hscan("rooms", "0", new ScanParams().count(2));
+      var second = app.hscan("rooms", first.getCursor());
+      assertEquals(List.of(2, 1), List.of(first.getResult().size(), second.getResult().size()));
+      assertTrue(second.isCompleteIteration());
+    }
+  }
+
+  @Test
+  void theLargestListOfSeriesIsForwardedWithItsIdempotencyKey() throws Exception {
+    cluster.put("inbox", "{\"kind\":\"sequence\",\"series_counter\":\"unprinted\"}");
+    String prefix = "€".repeat(252);
+    String names =
+        IntStream.range(0, 1_000)
+            .mapToObj(i -> "\"%s%03d\"".formatted(prefix, i))
+            .collect(Collectors.joining(","));
+    HttpRequest request =
+        HttpRequest.newBuilder(
+                URI.create("http://127.0.0.1:%d/generate?namespace=inbox".formatted(redisPort + 1)))
+            .headers(
+                "X-API-Key", voter().key(), "Idempotency-Key", "fan-out", "Accept", "text/plain")
+            .timeout(RealCluster.PATIENCE)
+            .POST(BodyPublishers.ofString("{\"series\":[" + names + "]}"))
+            .build();
+
+    try (HttpClient client = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
+        Jedis redis = connect(voter().key())) {
+      for (int attempt = 0; attempt < 2; attempt++) {
+        assertEquals("1\n".repeat(1_000), client.send(request, BodyHandlers.ofString()).body());
+      }
+      assertEquals(2, redis.hincrBy("inbox", prefix + "999", 1));
     }
   }
 

@@ -111,6 +111,7 @@ final class Markers implements AutoCloseable {
     writeCommonFields(/* withClaims= */ true);
     learnClusterSecret("/v1/cluster/snapshot?plaintext=true");
     writeSeriesAndImports();
+    writeUnprintedSeries();
     writeReasons();
     Set<String> forgotten = TextFields.of(ok(node.get("/openapi.json")));
     forgotten.removeAll(everything.names());
@@ -271,6 +272,14 @@ final class Markers implements AutoCloseable {
         {"kind":"sequence","mode":"gapless","template":"{series}/{seq:4}",
          "allowed_series":["<NamespaceRule.allowed_series>"]}\
         """);
+  }
+
+  private void writeUnprintedSeries() {
+    put("/v1/namespaces/unprinted", "{\"kind\":\"sequence\",\"series_counter\":\"unprinted\"}");
+    post(
+        "/v1/namespaces/unprinted/series/seed",
+        "{\"series\":[{\"name\":\"<SeriesSeed.name>\",\"last\":7}]}");
+    everything.addHash("hash of an unprinted series", fill("<SeriesSeed.name>"));
   }
 
   private void learnClusterSecret(String path) throws IOException {

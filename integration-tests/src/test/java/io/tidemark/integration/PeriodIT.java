@@ -73,7 +73,7 @@ final class PeriodIT {
     for (Instant turn : TURNS) {
       Instant before = turn.minusSeconds(1);
       Instant after = turn.plusSeconds(1);
-      Instant held = setClocks(turn.minus(BEFORE));
+      Instant held = leapTo(turn.minus(BEFORE));
       Instant last = held.plus(RealCluster.PATIENCE);
       while (!printed(namespaces, before)) {
         assertTrue(Instant.now().isBefore(last), () -> missing(namespaces, before));
@@ -136,6 +136,25 @@ final class PeriodIT {
     for (Namespace namespace : namespaces) {
       cluster.nodes().parallelStream().forEach(node -> take(node, namespace));
     }
+  }
+
+  /**
+   * Like {@link #setClocks}, and waits until every node has noticed. It then drops its ranges,
+   * which could otherwise include the first of a period.
+   */
+  private Instant leapTo(Instant to) {
+    List<Long> before = cluster.nodes().stream().map(PeriodIT::leaps).toList();
+    Instant changed = setClocks(to);
+    for (int i = 0; i < before.size(); i++) {
+      RealNode node = cluster.node(i);
+      long known = before.get(i);
+      node.await(RealCluster.PATIENCE, "aware of the leap", () -> leaps(node) > known);
+    }
+    return changed;
+  }
+
+  private static long leaps(RealNode node) {
+    return node.logText().lines().filter(line -> line.contains("the clock has leapt")).count();
   }
 
   /**

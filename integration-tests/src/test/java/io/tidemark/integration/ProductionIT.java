@@ -37,7 +37,7 @@ import org.junit.jupiter.api.io.TempDir;
  * that the cluster has everything that the page promises, and survives the loss of all hosts.
  */
 @EnabledOnOs(value = OS.LINUX, disabledReason = "needs several loopback addresses")
-@Tag("slow")
+@Tag("release")
 final class ProductionIT {
   private static final Path ROOT = Path.of("..").toAbsolutePath();
   private static final Path MINIO = ROOT.resolve("packaging/minio");

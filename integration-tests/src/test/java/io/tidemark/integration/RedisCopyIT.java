@@ -8,7 +8,10 @@ import io.tidemark.tools.FreePorts;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -37,6 +40,7 @@ final class RedisCopyIT {
       try (Jedis source = new Jedis(HOST, sourcePort);
           Jedis target = new Jedis(HOST, targetPort, 30_000)) {
         copyTwice(source, target);
+        copyHashes(source, target);
       }
     } finally {
       server.destroyForcibly().waitFor();
@@ -66,6 +70,31 @@ final class RedisCopyIT {
     }
     assertEquals(51, target.incr("ticket:1"));
     assertEquals(1, target.incr("untouched"));
+  }
+
+  private void copyHashes(Jedis source, Jedis target) throws Exception {
+    source.del("ticket:1", "ticket:a b");
+    source.hset(
+        "ticket:rooms",
+        IntStream.range(0, 700)
+            .boxed()
+            .collect(Collectors.toMap(i -> "room " + i, String::valueOf)));
+    source.hset("ticket:rooms", Map.of("owner", "Ann", "n".repeat(256), "1"));
+    assertLinesMatch(
+        List.of(
+            "700 copied, 0 already higher, 2 not copied",
+            "not copied: ticket:rooms n+: a field must be .*",
+            "not copied: ticket:rooms owner: its value is no integer from 0 up"),
+        copy(1));
+
+    source.hdel("ticket:rooms", "owner", "n".repeat(256));
+    source.hincrBy("ticket:rooms", "room 7", 10);
+    assertEquals(700, target.hincrBy("ticket:rooms", "room 699", 1));
+    for (int run = 0; run < 2; run++) {
+      assertEquals(List.of("699 copied, 1 already higher, 0 not copied"), copy(0));
+    }
+    assertEquals(
+        List.of("0", "17", "700"), target.hmget("ticket:rooms", "room 0", "room 7", "room 699"));
   }
 
   private boolean sourceIsUp() {

@@ -98,26 +98,49 @@ final class RedisIT {
     String key = "busy.counter";
     try (Jedis first = new Jedis("127.0.0.1", firstPort, 30_000);
         Jedis second = new Jedis("127.0.0.1", firstPort + 1, 30_000)) {
-      long last = 0;
-      long mark = 0;
-      for (int i = 0; i < 2_000 && mark < last + 10; i++) {
-        long number = (i % 2 == 0 ? first : second).incr(key);
-        assertTrue(number > last, number + " came after " + last);
-        last = number;
-        JsonNode counter = cluster.node(2).get("/v1/namespaces/" + key + "/counter").json();
-        assertEquals(last + 1, counter.path("next").asLong());
-        mark = counter.path("high_water_mark").asLong();
+      first.incr(key);
+      BusyCounter.make(cluster.node(0), key);
+      long last = counter(key).path("next").asLong() - 1;
+      for (int i = 0; i < 20; i++) {
+        assertEquals(++last, (i % 2 == 0 ? first : second).incr(key));
+        assertEquals(last + 1, counter(key).path("next").asLong());
       }
-      assertTrue(mark >= last + 10, "the leader has reserved nothing ahead");
+      assertTrue(counter(key).path("high_water_mark").asLong() >= last + 10);
       assertEquals(Long.toString(last), second.get(key));
 
       assertEquals("OK", replyToSet(first, key, last));
       assertTrue(replyToSet(first, key, last - 1).contains("ERR"));
       assertEquals("OK", replyToSet(first, key, last + 2));
       assertTrue(replyToSet(second, key, last + 2).contains("ERR"));
-      assertEquals(Long.parseLong(first.get(key)) + 1, second.incr(key));
-      assertTrue(second.incr(key) > mark);
+      assertEquals(Long.toString(last + 2), first.get(key));
+      assertEquals(last + 3, second.incr(key));
     }
+  }
+
+  @Test
+  void aNewHashGivesDenseNumbersOnAllNodes() throws Exception {
+    List<Long> numbers =
+        concurrently(jedis -> {
+          try (Pipeline pipeline = jedis.pipelined()) {
+            for (int i = 0; i < 10; i++) {
+              pipeline.hincrBy("chat:seq", "room " + i, 1);
+            }
+          }
+          return jedis.hincrBy("chat:seq", "lobby", 1);
+        });
+
+    int clients = numbers.size();
+    assertEquals(
+        LongStream.rangeClosed(1, clients).boxed().toList(), numbers.stream().sorted().toList());
+    try (Jedis jedis = new Jedis("127.0.0.1", firstPort + 2, 30_000)) {
+      assertEquals(
+          Collections.nCopies(11, Integer.toString(clients)),
+          jedis.hscan("chat:seq", "0").getResult().stream().map(Map.Entry::getValue).toList());
+    }
+  }
+
+  private JsonNode counter(String key) {
+    return cluster.node(2).get("/v1/namespaces/" + key + "/counter").json();
   }
 
   @Test

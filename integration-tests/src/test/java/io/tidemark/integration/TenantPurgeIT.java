@@ -47,7 +47,7 @@ import tools.jackson.databind.JsonNode;
  * -Dtidemark.test.documents} sets the tenant's size.
  */
 @ExtendWith(ClusterLogs.class)
-@Tag("slow")
+@Tag("release")
 final class TenantPurgeIT {
 
   /** The purge must last long enough for a rotation and a kill. */

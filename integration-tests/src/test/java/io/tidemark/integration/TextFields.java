@@ -19,7 +19,7 @@ final class TextFields {
       namespace tenant NamespaceRule.name namespaces/{name} tenants/{tenant} ResumeMatchingRequest.pattern
       SnowflakeLayout.epoch AddRequest.name ReplaceRequest.by raft_address members/{name}
       corrects_namespace query.allow_jump query.allow_missing_refs query.dry_run query.encoding
-      query.from query.spelling query.unambiguous query.update query.year
+      SeriesSeed.last query.from query.spelling query.unambiguous query.update query.year
       query.allow_mostly_cancelled query.allow_unusual_dates query.immediate_retention query.overwrite
       """;
 
@@ -28,7 +28,7 @@ final class TextFields {
       """
       AccessCheck.key KeyRotationRequest.key KeyRotationRequest.replaces
       DecodeRequest.id RootKeyRequest.proof ResumeRequest.after query.series
-      compensations/{id} keys/{id} persons/{name} refs/{ref}
+      compensations/{id} keys/{id} persons/{name} refs/{ref} series/{series} SeriesList.series
       CancelRequest.id ExplainRequest.first ExplainRequest.last
       GenerateRequest.corrects Reservation.corrects
       query.cancelled_if query.column query.date_format query.sheet query.where

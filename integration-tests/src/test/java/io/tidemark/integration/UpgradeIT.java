@@ -39,7 +39,7 @@ final class UpgradeIT {
   private static final String UPGRADE = "/v1/cluster/upgrade";
   private static final long LOAD_PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(400);
 
-  /** Far above the rate at which the leader reserves ahead. */
+  /** Far above the rate at which the leader reserves ahead until the upgrade is finished. */
   private static final long BUSY_PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(40);
 
   private final Path previous =
@@ -218,20 +218,11 @@ final class UpgradeIT {
     assertEquals(1, events.split("\"cluster.upgraded\"", -1).length - 1, events);
   }
 
-  /**
-   * Shows that the counter is busy enough to leave the log. That can take a new term, because
-   * requests through the log during the change of level keep a leader from reserving ahead.
-   */
+  /** Shows that the counter stays in order while it moves from the log to the leader's memory. */
   private void awaitCounterInTheLeadersMemory() {
     RealNode next = cluster.others(cluster.awaitLeader()).getFirst();
     cluster.transferLeadership(next);
-    next.await(
-        RealCluster.PATIENCE,
-        "reserving ahead for the counter",
-        () -> {
-          JsonNode status = next.get("/v1/namespaces/it-monotonic/counter").json();
-          return status.path("high_water_mark").asLong(0) > status.path("next").asLong(0);
-        });
+    BusyCounter.make(next, "it-monotonic");
   }
 
   /** The restore raises the level of the backup, to record its holds. */

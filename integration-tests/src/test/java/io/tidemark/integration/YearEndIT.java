@@ -23,7 +23,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
  * clock is set as the page's comments say. {@link GuidesIT} rehearses it on another day.
  */
 @ExtendWith(ClusterLogs.class)
-@Tag("slow")
+@Tag("release")
 final class YearEndIT {
   private static final Path PAGE = Path.of("..", "docs", "guides", "year-end.md");
   private static final Pattern SECTION =

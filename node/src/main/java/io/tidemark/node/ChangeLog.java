@@ -6,6 +6,7 @@ import io.tidemark.core.compensation.CompensationOutcome;
 import io.tidemark.core.compensation.DestinationRecord;
 import io.tidemark.core.document.IdempotentOutcome;
 import io.tidemark.core.line.LineOutcome;
+import io.tidemark.core.namespace.KeySpelling;
 import io.tidemark.core.namespace.NamespaceOutcome;
 import io.tidemark.core.namespace.NamespaceRecord;
 import io.tidemark.core.namespace.SequenceRule;
@@ -73,6 +74,9 @@ final class ChangeLog {
   /** Describes an administrative change; returns empty for any other outcome. */
   static Optional<String> text(Envelope envelope, Outcome outcome) {
     return switch (outcome) {
+      // Applications create Redis keys by the million.
+      case NamespaceOutcome.NamespacePut put when put.created() && isRedisKey(put.namespace()) ->
+          Optional.empty();
       case NamespaceOutcome.NamespacePut(NamespaceRecord namespace, boolean created) ->
           Optional.of(
               "%s was %s: generation %d, %s"
@@ -118,6 +122,11 @@ final class ChangeLog {
                     line.label().equals(PeriodLabel.NONE) ? "" : " in period " + line.label(),
                     raised.from(),
                     raised.to()));
+  }
+
+  private static boolean isRedisKey(NamespaceRecord namespace) {
+    return !namespace.pastUse().spelling().isEmpty()
+        || namespace.rule().description().startsWith(KeySpelling.DESCRIPTION_PREFIX);
   }
 
   private static String named(TenantId tenant, NamespaceName name) {

@@ -8,6 +8,7 @@ import io.tidemark.node.cluster.peer.TrafficCounts;
 import io.tidemark.node.config.NodeLimits;
 import io.tidemark.node.issue.IdGenerators;
 import io.tidemark.node.issue.IssuingService;
+import io.tidemark.node.issue.ResumeWatch;
 import io.tidemark.node.issue.period.PeriodClock;
 import io.tidemark.node.issue.support.AppliedState;
 import io.tidemark.node.issue.support.ClusterKey;
@@ -169,6 +170,8 @@ final class Issuance implements DrainService.Work {
     new ServingMeters(opened, periodClock, environment.wall())
         .register(environment.registry(), proposer.incarnation(), confirmation);
     Recurring.run(scheduler, "check replicated time", CLOCK_CHECK_MILLIS, periodClock::sample);
+    ResumeWatch resumes = new ResumeWatch(opened, environment.wall(), environment.ticker());
+    Recurring.run(scheduler, "watch for a leap of the clock", TICK_MILLIS, resumes::poll);
     Recurring.run(scheduler, "reserve again", TICK_MILLIS, () -> opened.replenish(claimWorkers));
     Recurring.run(scheduler, "time out waiting requests", TICK_MILLIS, service::expireWaits);
     Recurring.run(scheduler, "drop expired holdings", SWEEP_MILLIS, opened::sweep);

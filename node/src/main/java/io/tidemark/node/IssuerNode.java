@@ -14,9 +14,9 @@ import io.tidemark.node.access.Authorization;
 import io.tidemark.node.access.Authorizer;
 import io.tidemark.node.access.StartupAuthorizer;
 import io.tidemark.node.access.guard.GuardedIssuing;
-import io.tidemark.node.cluster.counter.CounterRounds;
 import io.tidemark.node.cluster.process.Build;
 import io.tidemark.node.cluster.process.ClockWatch;
+import io.tidemark.node.cluster.read.Rounds;
 import io.tidemark.node.cluster.tls.PeerTransport;
 import io.tidemark.node.config.IssuerConfig;
 import io.tidemark.node.config.Limit;
@@ -195,7 +195,7 @@ public final class IssuerNode implements NodeServices {
             holdMillisMax,
             log,
             proposer,
-            new CounterRounds(voters::forward, environment.ticker()),
+            Rounds.ofCounters(voters::forward, environment.ticker()),
             state,
             printing);
     Authorization access =

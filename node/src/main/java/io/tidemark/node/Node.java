@@ -54,6 +54,7 @@ import io.tidemark.node.service.request.LoadControl;
 import io.tidemark.node.service.request.Problem;
 import io.tidemark.node.service.request.ProblemException;
 import io.tidemark.node.service.request.Result;
+import io.tidemark.replica.disk.CopyMarker;
 import io.tidemark.replica.disk.DivergenceMarker;
 import io.tidemark.replica.disk.ReplicaDirectory;
 import io.tidemark.store.LmdbStore;
@@ -105,7 +106,7 @@ public final class Node implements NodeServices {
   private final LoadControl load;
   private final AppliedWatch applied = new AppliedWatch();
   private final LiveStores stores = new LiveStores(STORE_BYTES_MAX);
-  private final HistorySampler sampler = new HistorySampler(applied, stores::historyTotals);
+  private final HistorySampler sampler;
   private final HistoryComparison history;
   private final PeriodicChecks checks;
   private final ScheduledExecutorService scheduler;
@@ -146,9 +147,10 @@ public final class Node implements NodeServices {
     this.ticker = ticker;
     this.load = new LoadControl(config.limits(), ticker);
     load.bindTo(registry);
-    DivergenceMarker diverged =
-        new DivergenceMarker(new ReplicaDirectory(DataDirectory.replicaIn(config.dataDir())));
-    this.history = new HistoryComparison(config.name(), sampler::samples, diverged.before(faults));
+    ReplicaDirectory replica = new ReplicaDirectory(DataDirectory.replicaIn(config.dataDir()));
+    this.sampler = new HistorySampler(applied, stores::comparableTotals, new CopyMarker(replica));
+    this.history =
+        new HistoryComparison(config.name(), sampler, new DivergenceMarker(replica).before(faults));
     this.checks = new PeriodicChecks(config, stores, history, keySource);
     this.scheduler =
         Executors.newSingleThreadScheduledExecutor(

@@ -76,7 +76,10 @@ final class PeriodicChecks {
         new BackgroundRead<>(
             "the record of the cluster", Optional.empty(), DISK_WAIT_MAX, () -> keepRecord(member));
     Recurring.run(
-        executor, "record the cluster", DISK_MILLIS, () -> recordFault = record.get().orElse(null));
+        executor,
+        "record the cluster",
+        DISK_MILLIS,
+        () -> recordFault = record.get().or(member::recordFault).orElse(null));
     Recurring.run(executor, "check the migration", MIGRATION_MILLIS, () -> checkMigration(member));
     Recurring.run(
         executor,

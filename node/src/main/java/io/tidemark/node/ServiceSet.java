@@ -28,6 +28,7 @@ import io.tidemark.node.register.event.EventService;
 import io.tidemark.node.register.gap.GapService;
 import io.tidemark.node.register.imports.ImportService;
 import io.tidemark.node.register.line.LineService;
+import io.tidemark.node.register.line.SeriesService;
 import io.tidemark.node.service.request.ProblemException;
 import io.tidemark.node.tenant.TenantService;
 
@@ -45,6 +46,7 @@ public record ServiceSet(
     RedisKeyService redisKeys,
     MarkService marks,
     LineService lines,
+    SeriesService series,
     DecodingService decoding,
     DocumentService documents,
     ImportService imports,

@@ -3,6 +3,7 @@ package io.tidemark.node;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.tidemark.clock.Ticker;
 import io.tidemark.core.access.RootKey;
+import io.tidemark.core.fault.Fault;
 import io.tidemark.core.fault.FaultHandler;
 import io.tidemark.core.value.ClusterSecret;
 import io.tidemark.core.value.NodeName;
@@ -28,6 +29,7 @@ import io.tidemark.node.config.NodeConfig;
 import io.tidemark.node.config.NodeLimits;
 import io.tidemark.node.config.UpgradeMode;
 import io.tidemark.node.config.identity.NodeFile;
+import io.tidemark.node.issue.SeriesRoom;
 import io.tidemark.node.issue.lease.LeaseService;
 import io.tidemark.node.issue.support.SequencePrinting;
 import io.tidemark.node.log.AdaptiveTimeoutLog;
@@ -73,6 +75,7 @@ import io.tidemark.node.register.event.EventService;
 import io.tidemark.node.register.gap.GapService;
 import io.tidemark.node.register.imports.ImportService;
 import io.tidemark.node.register.line.LineService;
+import io.tidemark.node.register.line.SeriesService;
 import io.tidemark.node.register.transaction.TransactionService;
 import io.tidemark.node.service.IdIssuing;
 import io.tidemark.node.service.IdIssuing.BlockingRunner;
@@ -160,7 +163,7 @@ final class ServingComponents {
             wall,
             ticker,
             limits,
-            faults,
+            exceptForRemoval(faults),
             random.nextLong() >>> 2,
             BatchTimer.SYSTEM);
     this.extraReports =
@@ -276,12 +279,13 @@ final class ServingComponents {
             commands,
             peers,
             cluster,
-            new LeaderRanges(member.counters(), cluster, leaderTracker),
+            new LeaderRanges(member.counters(), leaderTracker, cluster),
             shares,
             disk,
             wall,
             printing),
         new LineService(cluster, scans, printing),
+        new SeriesService(commands, cluster, new SeriesRoom(disk, shares)),
         decoding,
         new DocumentService(commands, cluster, printing),
         new ImportService(commands, cluster, shares, disk, printing),
@@ -316,6 +320,18 @@ final class ServingComponents {
 
   private IssuedIds issueUnguarded(IssueRequest request) {
     return issuance.service().issue(request, BlockingRunner.CALLING_THREAD).join().orThrow();
+  }
+
+  /**
+   * The log rejects a leaving member's commands from the joint configuration on, when its vote may
+   * still be needed. Its peers tell it when to halt.
+   */
+  private static FaultHandler exceptForRemoval(FaultHandler faults) {
+    return fault -> {
+      if (fault.cause() != Fault.Cause.REMOVED) {
+        faults.halt(fault);
+      }
+    };
   }
 
   private static byte[] generateSecret(SecureRandom random) {

@@ -200,6 +200,11 @@ public final class InMemoryNode implements NodeServices, AutoCloseable {
 
   /** Stops this node, and starts one an hour later in a cluster that is restored from its state. */
   public InMemoryNode restore(long skippedValues) {
+    return restore(skippedValues, NamespaceBounds.NONE);
+  }
+
+  /** As {@link #restore(long)}, with holds or other bounds for some namespaces. */
+  public InMemoryNode restore(long skippedValues, NamespaceBounds namespaces) {
     close();
     Store state = member.log.store();
     state.writeOnly(
@@ -209,7 +214,7 @@ public final class InMemoryNode implements NodeServices, AutoCloseable {
                 0,
                 new Cutoff(now().toEpochMilli(), 0),
                 null,
-                NamespaceBounds.NONE)
+                namespaces)
             ::applyTo);
     return new InMemoryNode(
         state,

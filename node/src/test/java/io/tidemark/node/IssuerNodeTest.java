@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import io.tidemark.access.AccessKeyId;
 import io.tidemark.access.AccessMode;
 import io.tidemark.access.Grant;
 import io.tidemark.access.Grants;
@@ -15,14 +16,16 @@ import io.tidemark.core.issuer.IssuerRecord;
 import io.tidemark.core.namespace.Kind;
 import io.tidemark.core.namespace.NamespaceRule;
 import io.tidemark.core.namespace.Numbering;
-import io.tidemark.core.namespace.Precondition;
 import io.tidemark.core.namespace.SequenceMode;
 import io.tidemark.core.namespace.SequenceRule;
+import io.tidemark.core.namespace.SeriesCounter;
 import io.tidemark.core.restore.Restoration.Cutoff;
 import io.tidemark.core.restore.Restoration.NamespaceBounds;
 import io.tidemark.core.value.DocumentId;
 import io.tidemark.core.value.NamespaceName;
 import io.tidemark.core.value.NodeName;
+import io.tidemark.core.value.Precondition;
+import io.tidemark.layout.TimestampLayout;
 import io.tidemark.node.access.AccessControlService;
 import io.tidemark.node.cluster.member.TestPorts;
 import io.tidemark.node.cluster.tls.TestingAuthority;
@@ -156,6 +159,7 @@ final class IssuerNodeTest {
   void issuersFollowTheClusterAndStopWithoutIt() throws Exception {
     idsAreUniqueAcrossNodes();
     theVoterKnowsTheTrafficOfEveryNode();
+    timestampsIncreaseAcrossNodes();
     changesAreInForceOnIssuers();
     issuersKeepToTheMaximumLength();
     correctionsAreLeftToVoters();
@@ -223,7 +227,8 @@ final class IssuerNodeTest {
     put(
         ANYONE,
         "short",
-        NamespaceRule.of(rule.withNumbering(new Numbering(0, false, false, List.of(), 2))));
+        NamespaceRule.of(
+            rule.withNumbering(new Numbering(0, false, SeriesCounter.SEPARATE, List.of(), 2))));
 
     assertEquals(Problem.Code.SEQUENCE_EXHAUSTED, codeOf(issue(first, ANYONE, source)));
   }
@@ -264,6 +269,18 @@ final class IssuerNodeTest {
     assertEquals(List.of(), voter.stateReport().orElseThrow().risks());
   }
 
+  private void timestampsIncreaseAcrossNodes() {
+    put(ANYONE, "events", NamespaceRule.of(Kind.TIMESTAMP));
+    var events = new IssueRequest.Source.OfNamespace(new NamespaceName("events"));
+    long last = 0;
+    for (NodeServices node : List.of(first, second, voter, first, second)) {
+      long id = Long.parseLong(issue(node, ANYONE, events).orThrow().ids().getFirst());
+      assertTrue(id > last, id + " after " + last);
+      last = id;
+    }
+    assertTrue(Math.abs(TimestampLayout.millis(last) - System.currentTimeMillis()) < 60_000);
+  }
+
   private void changesAreInForceOnIssuers() {
     services()
         .marks()
@@ -283,14 +300,31 @@ final class IssuerNodeTest {
     access.setMode(admin, AccessMode.ENFORCE);
     AccessControlService.Issued key =
         access.createKey(
-            admin, "", new Grants(List.of(new Grant(Role.ISSUER))), List.of(), 0, Optional.empty());
+            admin,
+            "",
+            new Grants(List.of(new Grant(Role.ISSUER))),
+            List.of(),
+            0,
+            Optional.empty(),
+            null);
     take(first, as(first, key.key().reveal()), SEQUENCE);
 
     assertEquals(List.of(I1, I2, N1), access.revokeKey(admin, key.record().id()).inForce().on());
     assertEquals(
         Problem.Code.CREDENTIALS_INVALID,
         codeOf(issue(first, as(first, key.key().reveal()), SEQUENCE)));
-    return as(first, rootKey);
+    return aNewSecretIsConfirmedByAnIssuer(admin);
+  }
+
+  private RequestContext aNewSecretIsConfirmedByAnIssuer(RequestContext old) {
+    AccessControlService access = services().access();
+    AccessKeyId id = old.caller().principal().key().orElseThrow();
+    String next = access.rotateKey(old, id, Duration.ZERO, "once").key().reveal();
+    assertTrue(access.key(old, id).unconfirmed());
+
+    RequestContext renewed = as(first, next);
+    assertFalse(access.key(renewed, id).unconfirmed());
+    return renewed;
   }
 
   private void withoutAVoterIssuersStopAndThenResume(RequestContext admin) throws Exception {

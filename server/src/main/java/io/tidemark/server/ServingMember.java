@@ -14,6 +14,7 @@ import io.tidemark.http.HttpServer;
 import io.tidemark.http.capacity.ClientLimits;
 import io.tidemark.http.console.ConsoleConfig;
 import io.tidemark.http.edge.CorsPolicy;
+import io.tidemark.http.edge.OwnHosts;
 import io.tidemark.http.edge.TrustedProxies;
 import io.tidemark.http.resource.cluster.Release;
 import io.tidemark.node.IssuerNode;
@@ -34,7 +35,10 @@ import io.tidemark.redis.RedisServer;
 import java.io.IOException;
 import java.security.SecureRandom;
 import java.time.InstantSource;
+import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import org.jspecify.annotations.Nullable;
@@ -51,8 +55,23 @@ public final class ServingMember implements Member {
   private final JvmGcMetrics gc;
   private final TrustedProxies proxies;
 
-  /** What members and issuers have in common; {@code values} is for diagnostics. */
-  private record Setup(ClientPorts ports, NodeLimits limits, Map<String, String> values) {}
+  /**
+   * What members and issuers have in common.
+   *
+   * @param addresses those under which others know this node or its cluster
+   * @param values for diagnostics
+   */
+  private record Setup(
+      ClientPorts ports, List<HostPort> addresses, NodeLimits limits, Map<String, String> values) {
+
+    CorsPolicy corsPolicy() {
+      Set<String> names = new HashSet<>(ports.trustedProxies().hosts());
+      names.add(ports.http().host());
+      addresses.forEach(address -> names.add(address.host()));
+      return new CorsPolicy(
+          ports.corsOrigins(), new OwnHosts(names, ports.http().port(), ports.tls() != null));
+    }
+  }
 
   private interface Launch {
     RunningNode start(HttpServer http) throws StartRefusedException, InterruptedException;
@@ -85,7 +104,11 @@ public final class ServingMember implements Member {
             config, registry, new ProcessHalt(), InstantSource.system(), ElapsedTime.ofMachine());
 
     return start(
-        new Setup(config.ports(), config.limits(), ConfigReport.values(config)),
+        new Setup(
+            config.ports(),
+            List.copyOf(config.peers().values()),
+            config.limits(),
+            ConfigReport.values(config)),
         registry,
         node,
         http -> {
@@ -111,7 +134,7 @@ public final class ServingMember implements Member {
             config, registry, new ProcessHalt(), InstantSource.system(), ElapsedTime.ofMachine());
 
     return start(
-        new Setup(config.ports(), config.limits(), values),
+        new Setup(config.ports(), List.of(config.advertisedHttp()), config.limits(), values),
         registry,
         node,
         _ -> {
@@ -187,7 +210,7 @@ public final class ServingMember implements Member {
           content,
           setup.ports().http(),
           setup.ports().tls(),
-          new CorsPolicy(setup.ports().corsOrigins()),
+          setup.corsPolicy(),
           new ConsoleConfig(setup.ports().console()));
     } catch (IOException e) {
       throw new StartRefusedException(

@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
 /** A picocli mixin with a flag for each row of {@link Settings}. */
@@ -31,6 +32,8 @@ public final class SettingFlags {
       description = "Set a limit, such as hold_millis_max=30000. Repeatable.")
   private Map<String, String> limits = new LinkedHashMap<>();
 
+  private @Nullable CommandSpec spec;
+
   private SettingFlags(Function<Setting<?>, Setting.@Nullable Help> helpOf) {
     this.helpOf = helpOf;
   }
@@ -46,6 +49,7 @@ public final class SettingFlags {
   /** Called by picocli while it builds the command. */
   @Spec
   void addOptions(CommandSpec mixin) {
+    spec = mixin;
     for (Setting<?> setting : Settings.all()) {
       if (!setting.isLimit()) {
         OptionSpec option = option(setting);
@@ -82,6 +86,10 @@ public final class SettingFlags {
         flags.put(path, value);
       }
     });
+    // picocli refuses a repeated flag, but not a repeated key of a map.
+    if (spec != null && spec.findOption("--limit").originalStringValues().size() > limits.size()) {
+      throw new ParameterException(spec.commandLine(), "--limit has a key twice; keep one");
+    }
     limits.forEach((name, value) -> flags.put(Setting.LIMITS + "." + name, value));
     return flags;
   }

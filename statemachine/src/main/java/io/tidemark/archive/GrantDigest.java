@@ -8,6 +8,7 @@ import io.tidemark.core.issuer.IssuerOutcome;
 import io.tidemark.core.lease.LeaseOutcome;
 import io.tidemark.core.line.LineOutcome;
 import io.tidemark.core.register.RegisterOutcome;
+import io.tidemark.core.series.SeriesOutcome;
 import io.tidemark.core.transaction.TransactionItem;
 import io.tidemark.core.transaction.TransactionOutcome;
 import io.tidemark.core.value.IdRange;
@@ -44,6 +45,7 @@ public final class GrantDigest {
     return switch (outcome) {
       case Outcome.Rejected _ -> add(REJECTED);
       case LineOutcome line -> addLine(line);
+      case SeriesOutcome series -> addSeries(series);
       case WindowOutcome window -> addWindow(window);
       case IdempotentOutcome idempotent -> addIdempotent(idempotent);
       case TransactionOutcome transaction -> addTransaction(transaction);
@@ -62,6 +64,21 @@ public final class GrantDigest {
       case LineOutcome.HighWaterMarkRaised o -> add(o.to());
       case LineOutcome.RangeSealed _ -> this;
     };
+  }
+
+  private GrantDigest addSeries(SeriesOutcome outcome) {
+    return switch (outcome) {
+      case SeriesOutcome.Taken o -> add(o.namespaceNumber()).add(o.count()).addAll(o.firsts());
+      case SeriesOutcome.Seeded o -> add(o.created()).add(o.raised());
+      case SeriesOutcome.Deleted _ -> this;
+    };
+  }
+
+  private GrantDigest addAll(List<Long> numbers) {
+    for (long number : numbers) {
+      add(number);
+    }
+    return this;
   }
 
   private GrantDigest addWindow(WindowOutcome outcome) {

@@ -13,6 +13,7 @@ import io.tidemark.core.command.Outcome;
 import io.tidemark.core.compensation.CompensationCommand;
 import io.tidemark.core.compensation.CompensationOutcome;
 import io.tidemark.core.compensation.CompensationState;
+import io.tidemark.core.document.IdempotentCommand;
 import io.tidemark.core.document.IdempotentOutcome;
 import io.tidemark.core.event.EventChain;
 import io.tidemark.core.event.EventChain.Actor;
@@ -28,6 +29,8 @@ import io.tidemark.core.line.LineCommand;
 import io.tidemark.core.line.LineOutcome;
 import io.tidemark.core.namespace.NamespaceOutcome;
 import io.tidemark.core.namespace.NamespaceRecord;
+import io.tidemark.core.series.SeriesCommand;
+import io.tidemark.core.series.SeriesOutcome;
 import io.tidemark.core.state.HistoryLimits;
 import io.tidemark.core.state.Transition;
 import io.tidemark.core.tenant.TenantCommand;
@@ -62,10 +65,30 @@ final class CommandEvents {
           IdEvents.raised(transition, actor, envelope.command(), o);
       case LineOutcome.RangeReserved o
           when envelope.command() instanceof LineCommand.ReserveRange c ->
-          IdEvents.reserved(transition, "", envelope.tenant(), c.namespace(), o);
+          IdEvents.reservedByNode(transition, envelope.tenant(), c.namespace(), o);
+      case LineOutcome.RangeReserved o
+          when envelope.command() instanceof LineCommand.CreateCounter c -> {
+        NamespaceName name = c.put().namespace();
+        if (IdEvents.lineOf(transition, envelope.tenant(), o).reservedTotal() == c.count()) {
+          add(
+              transition,
+              actor,
+              "namespace.created",
+              name,
+              new EventText().put("generation", o.generation()));
+        }
+        IdEvents.reservedByNode(transition, envelope.tenant(), name, o);
+      }
+      case SeriesOutcome o when envelope.command() instanceof SeriesCommand c ->
+          IdEvents.series(transition, actor, c, o);
       case IncarnationOutcome.IncarnationRegistered o ->
           EventRules.started(transition, actor, envelope.proposer(), o.number());
       case AccessOutcome o -> access(transition, actor, envelope.command(), o);
+      case IdempotentOutcome.Executed o
+          when !o.replayed()
+              && o.stored().outcome() instanceof AccessOutcome stored
+              && envelope.command() instanceof IdempotentCommand.Execute c ->
+          access(transition, actor, c.command(), stored);
       case IdempotentOutcome.Executed o when !o.replayed() ->
           IdEvents.idempotent(transition, actor, envelope.command(), o.stored().outcome());
       case IdempotentOutcome.RefBound o when !o.replayed() ->
@@ -135,6 +158,7 @@ final class CommandEvents {
     switch (outcome) {
       case AccessOutcome.ApiKeyStored o when command instanceof AccessCommand.ResetRootKey ->
           add(transition, actor, "access.reset", o.key().id(), none());
+      case AccessOutcome.ApiKeyStored _ when command instanceof AccessCommand.ConfirmSecret -> {}
       case AccessOutcome.ApiKeyStored o -> {
         boolean created = command instanceof AccessCommand.CreateKey;
         EventText facts = created ? grants(o.key()) : none();

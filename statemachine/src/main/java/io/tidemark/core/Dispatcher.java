@@ -35,14 +35,18 @@ import io.tidemark.core.line.LineCommand;
 import io.tidemark.core.line.LineRules;
 import io.tidemark.core.line.RangeHistory;
 import io.tidemark.core.line.SkipRules;
+import io.tidemark.core.line.TimestampRules;
 import io.tidemark.core.namespace.NamespaceCommand;
 import io.tidemark.core.namespace.NamespaceOutcome;
+import io.tidemark.core.namespace.NamespaceRecord;
 import io.tidemark.core.namespace.NamespaceRules;
 import io.tidemark.core.register.RegisterCommand;
 import io.tidemark.core.register.RegisterRules;
 import io.tidemark.core.register.RetentionSweep;
 import io.tidemark.core.restore.RestoreCommand;
 import io.tidemark.core.restore.ResumeRules;
+import io.tidemark.core.series.SeriesCommand;
+import io.tidemark.core.series.SeriesRules;
 import io.tidemark.core.state.Transition;
 import io.tidemark.core.tenant.FormerTenant;
 import io.tidemark.core.tenant.TenantCommand;
@@ -55,6 +59,9 @@ import io.tidemark.core.transaction.TransactionCommand;
 import io.tidemark.core.transaction.TransactionCompensations;
 import io.tidemark.core.transaction.TransactionEnds;
 import io.tidemark.core.transaction.TransactionRules;
+import io.tidemark.core.value.PeriodLabel;
+import io.tidemark.core.value.Precondition;
+import io.tidemark.core.value.TimeWindow;
 import io.tidemark.core.window.WindowCommand;
 import io.tidemark.core.window.WindowRules;
 
@@ -76,9 +83,7 @@ final class Dispatcher {
     }
     if (IssuerRules.isFromIssuer(transition, envelope)) {
       Rejected refusal = IssuerRules.refusal(transition, envelope);
-      return refusal == null
-          ? TenantGuard.decide(transition, envelope, Dispatcher::route)
-          : refusal;
+      return refusal == null ? decideAdmitted(transition, envelope) : refusal;
     }
     boolean registers = envelope.command() instanceof IncarnationCommand.RegisterIncarnation;
     if (envelope.command() instanceof IncarnationCommand.FinishUpgrade finish) {
@@ -95,6 +100,11 @@ final class Dispatcher {
       transition.reportLead(envelope.proposer(), envelope.clockMillis(), registers);
     }
     transition.reportClock(envelope.proposer(), envelope.clockMillis());
+    return decideAdmitted(transition, envelope);
+  }
+
+  /** Decides a command whose proposer may submit it. */
+  static Outcome decideAdmitted(Transition transition, Envelope envelope) {
     return TenantGuard.decide(transition, envelope, Dispatcher::route);
   }
 
@@ -108,6 +118,7 @@ final class Dispatcher {
       case IssuerCommand c -> IssuerRules.decide(transition, envelope, c);
       case NamespaceCommand c -> namespace(transition, envelope, c);
       case LineCommand c -> line(transition, envelope, c);
+      case SeriesCommand c -> SeriesRules.decide(transition, envelope, c);
       case WindowCommand c -> window(transition, envelope, c);
       case AccessCommand c -> access(transition, envelope, c);
       case TenantCommand c -> TenantRules.decide(transition, envelope, c);
@@ -177,10 +188,37 @@ final class Dispatcher {
   private static Outcome line(Transition transition, Envelope envelope, LineCommand command) {
     return switch (command) {
       case LineCommand.ReserveRange c -> LineRules.reserve(transition, envelope, c);
+      case LineCommand.CreateCounter c -> createCounter(transition, envelope, c);
+      case LineCommand.ReserveTimestamps c -> TimestampRules.reserve(transition, envelope, c);
       case LineCommand.SealRange c -> RangeHistory.seal(transition, envelope, c);
       case LineCommand.RaiseHighWaterMark c -> SkipRules.raise(transition, envelope, c);
       case LineCommand.SkipValues c -> SkipRules.skip(transition, envelope, c);
     };
+  }
+
+  private static Outcome createCounter(
+      Transition transition, Envelope envelope, LineCommand.CreateCounter command) {
+    // A change or a revival would have no event, and other nodes wouldn't learn of it.
+    if (!command.put().precondition().equals(new Precondition.AbsentSince(0))) {
+      return Rejected.of(
+          RejectionReason.BAD_COMMAND,
+          "an increment can create namespace %s only if that name was never used"
+              .formatted(command.put().namespace()));
+    }
+    Outcome outcome = namespace(transition, envelope, command.put());
+    return outcome instanceof NamespaceOutcome.NamespacePut(NamespaceRecord created, _)
+        ? LineRules.reserve(
+            transition,
+            envelope,
+            new LineCommand.ReserveRange(
+                created.name(),
+                created.generation(),
+                PeriodLabel.NONE,
+                command.count(),
+                command.count(),
+                TimeWindow.EMPTY,
+                LineCommand.Route.DIRECT))
+        : outcome;
   }
 
   private static Outcome window(Transition transition, Envelope envelope, WindowCommand command) {
@@ -195,6 +233,7 @@ final class Dispatcher {
     return switch (command) {
       case AccessCommand.CreateKey c -> AccessRules.create(transition, envelope, c);
       case AccessCommand.RotateKey c -> AccessRules.rotate(transition, envelope, c);
+      case AccessCommand.ConfirmSecret c -> AccessRules.confirm(transition, c);
       case AccessCommand.RevokeKey c -> AccessRules.revoke(transition, envelope, c);
       case AccessCommand.SetAccessMode c -> AccessRules.setMode(transition, envelope, c);
       case AccessCommand.ResetRootKey c -> AccessRules.resetRoot(transition, envelope, c);

@@ -15,10 +15,14 @@ import io.tidemark.core.line.GapRecord;
 import io.tidemark.core.line.LineCommand;
 import io.tidemark.core.line.LineKey;
 import io.tidemark.core.line.LineOutcome;
+import io.tidemark.core.line.LineRecord;
+import io.tidemark.core.line.PendingSummary;
 import io.tidemark.core.line.ReservedKey;
 import io.tidemark.core.line.ReservedRecord;
 import io.tidemark.core.namespace.NamespaceRecord;
 import io.tidemark.core.namespace.NamespaceRules;
+import io.tidemark.core.series.SeriesCommand;
+import io.tidemark.core.series.SeriesOutcome;
 import io.tidemark.core.state.Transition;
 import io.tidemark.core.value.FeatureLevel;
 import io.tidemark.core.value.IdRange;
@@ -27,6 +31,7 @@ import io.tidemark.core.value.PeriodLabel;
 import io.tidemark.core.value.TenantId;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 
 /** Derives the audit events of IDs and documents; see {@link CommandEvents}. */
 final class IdEvents {
@@ -73,9 +78,10 @@ final class IdEvents {
         .table(ReservedRecord.TABLE)
         .scanAll((key, row) -> key.minute() < minute && over.add(key) && over.size() < countMax);
     for (ReservedKey key : over) {
-      ReservedRecord reserved = transition.view().table(ReservedRecord.TABLE).get(key);
-      if (reserved != null) {
-        transition.delete(ReservedRecord.TABLE, key, reserved);
+      ReservedRecord stored = transition.view().table(ReservedRecord.TABLE).get(key);
+      if (stored != null) {
+        transition.delete(ReservedRecord.TABLE, key, stored);
+        ReservedRecord reserved = withPending(transition, key, stored);
         EventChain.add(
             transition,
             key.by().isEmpty()
@@ -93,6 +99,53 @@ final class IdEvents {
                     reserved.count()));
       }
     }
+  }
+
+  /** Adds what the summary's line has counted itself. */
+  private static ReservedRecord withPending(
+      Transition transition, ReservedKey key, ReservedRecord summary) {
+    LineRecord line =
+        key.by().isEmpty() ? transition.view().table(LineRecord.TABLE).get(key.line()) : null;
+    return line != null && line.summary().minute() == key.minute()
+        ? line.summary().addedTo(summary)
+        : summary;
+  }
+
+  /** Summarizes a node's reservation. A counter's later ones in a minute change only its line. */
+  static void reservedByNode(
+      Transition transition,
+      TenantId tenant,
+      NamespaceName namespace,
+      LineOutcome.RangeReserved outcome) {
+    LineRecord line = lineOf(transition, tenant, outcome);
+    IdRange range = outcome.range();
+    if (line.lastRange().end() != range.end()) {
+      reserved(transition, "", tenant, namespace, outcome);
+      return;
+    }
+    LineKey key = new LineKey(tenant, outcome.namespaceNumber(), outcome.label());
+    long minute = transition.replicatedTimeMillis() / MINUTE_MILLIS;
+    PendingSummary pending = line.summary();
+    if (pending.minute() == minute && minute > 0) {
+      PendingSummary more =
+          new PendingSummary(minute, range.end() - range.step(), pending.count() + range.count());
+      transition.put(LineRecord.TABLE, key, line.withSummary(more));
+      return;
+    }
+    ReservedKey earlier = new ReservedKey(pending.minute(), key, "");
+    ReservedRecord unsent =
+        pending.count() == 0 ? null : transition.view().table(ReservedRecord.TABLE).get(earlier);
+    if (unsent != null) {
+      transition.put(ReservedRecord.TABLE, earlier, pending.addedTo(unsent));
+    }
+    transition.put(LineRecord.TABLE, key, line.withSummary(new PendingSummary(minute, 0, 0)));
+    reserved(transition, "", tenant, namespace, outcome);
+  }
+
+  static LineRecord lineOf(
+      Transition transition, TenantId tenant, LineOutcome.RangeReserved outcome) {
+    LineKey key = new LineKey(tenant, outcome.namespaceNumber(), outcome.label());
+    return Objects.requireNonNull(transition.view().table(LineRecord.TABLE).get(key));
   }
 
   /**
@@ -129,6 +182,12 @@ final class IdEvents {
     if (!hasManySummaries(transition)) {
       endMinutes(transition, MINUTES_BY_COMMAND_MAX);
     }
+    addToSummary(transition, by, line, added);
+  }
+
+  /** Returns whether the summary is a new one. */
+  private static boolean addToSummary(
+      Transition transition, String by, LineKey line, ReservedRecord added) {
     ReservedKey key = new ReservedKey(transition.replicatedTimeMillis() / MINUTE_MILLIS, line, by);
     ReservedRecord known = transition.view().table(ReservedRecord.TABLE).get(key);
     transition.put(
@@ -142,6 +201,42 @@ final class IdEvents {
                 added.last(),
                 known.count() + added.count(),
                 added.series()));
+    return known == null;
+  }
+
+  /**
+   * Records a command on unprinted series, without their names. New numbers share one event a
+   * minute.
+   */
+  static void series(
+      Transition transition, Actor actor, SeriesCommand command, SeriesOutcome outcome) {
+    NamespaceName namespace = command.namespace();
+    switch (outcome) {
+      case SeriesOutcome.Taken o -> {
+        LineKey line = new LineKey(actor.tenant(), o.namespaceNumber(), PeriodLabel.NONE);
+        long count = (long) o.firsts().size() * o.count();
+        if (addToSummary(
+            transition,
+            "",
+            line,
+            new ReservedRecord(
+                namespace, ReservedRecord.NO_VALUE, ReservedRecord.NO_VALUE, count, ""))) {
+          endMinutes(transition, MINUTES_BY_COMMAND_MAX);
+        }
+      }
+      case SeriesOutcome.Seeded o ->
+          changedSeries(transition, actor, "series.raised", namespace, o.raised());
+      case SeriesOutcome.Deleted o ->
+          changedSeries(transition, actor, "series.deleted", namespace, o.count());
+    }
+  }
+
+  private static void changedSeries(
+      Transition transition, Actor actor, String action, NamespaceName namespace, int count) {
+    if (count > 0) {
+      EventChain.add(
+          transition, actor, action, namespace.value(), new EventText().put("count", count));
+    }
   }
 
   static void raised(
@@ -156,6 +251,8 @@ final class IdEvents {
               .put("from", outcome.from())
               .put("to", outcome.to());
       EventChain.add(transition, actor, "sequence.raised", raise.namespace().value(), facts);
+    } else if (command instanceof SeriesCommand.Raise raise) {
+      changedSeries(transition, actor, "series.raised", raise.namespace(), 1);
     } else if (command instanceof LineCommand.SkipValues skip && outcome.from() < outcome.to()) {
       EventText facts =
           new EventText()
@@ -175,6 +272,8 @@ final class IdEvents {
     }
     switch (outcome) {
       case LineOutcome.HighWaterMarkRaised o -> raised(transition, actor, execute.command(), o);
+      case SeriesOutcome o when execute.command() instanceof SeriesCommand c ->
+          series(transition, actor, c, o);
       case LineOutcome.RangeReserved o
           when execute.command() instanceof LineCommand.ReserveRange c ->
           reserved(transition, actor.principal(), actor.tenant(), c.namespace(), o);

@@ -1,24 +1,35 @@
 package io.tidemark.core;
 
+import io.tidemark.core.access.TenantRecord;
 import io.tidemark.core.archive.ArchiveRules;
+import io.tidemark.core.command.Command;
 import io.tidemark.core.command.Entry;
 import io.tidemark.core.command.Envelope;
 import io.tidemark.core.command.Outcome;
 import io.tidemark.core.command.Outcome.Rejected;
+import io.tidemark.core.command.RejectionReason;
 import io.tidemark.core.command.Reply;
 import io.tidemark.core.event.EventRules;
 import io.tidemark.core.event.PersonRecord;
 import io.tidemark.core.fault.BrokenInvariantException;
 import io.tidemark.core.fault.LaterLevelException;
+import io.tidemark.core.line.LineCommand;
+import io.tidemark.core.line.LineRecord;
+import io.tidemark.core.namespace.Kind;
+import io.tidemark.core.namespace.NamespaceRecord;
 import io.tidemark.core.namespace.NamespaceRules;
 import io.tidemark.core.state.ClusterRecord;
 import io.tidemark.core.state.Tables;
 import io.tidemark.core.state.Transition;
 import io.tidemark.core.value.FeatureLevel;
+import io.tidemark.core.value.IncarnationNumber;
 import io.tidemark.core.value.LogPosition;
 import io.tidemark.core.value.Membership;
+import io.tidemark.core.value.NodeName;
+import io.tidemark.core.value.PeriodLabel;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 
 /**
  * The cluster's state machine, a pure function: {@code apply(tables, entry) -> replies}.
@@ -47,6 +58,8 @@ public final class ReplicatedState {
     /** Returns the outcome. If it is a rejection, all of the command's writes are rolled back. */
     Outcome decide(Transition transition, Envelope envelope);
   }
+
+  private static final NodeName NOBODY = new NodeName("nobody");
 
   private ReplicatedState() {}
 
@@ -101,6 +114,42 @@ public final class ReplicatedState {
     }
     transition.finish(position);
     return List.copyOf(replies);
+  }
+
+  /**
+   * Returns whether a line that has started may issue now, which is so if a reservation would be
+   * granted, or refused only because no value is left above the mark. So every rule for
+   * reservations also holds for the values in the leader's memory.
+   *
+   * @param scratch tables whose changes are discarded
+   */
+  public static boolean mayIssue(
+      Tables scratch, NamespaceRecord namespace, PeriodLabel label, LineRecord line) {
+    Command reservation =
+        namespace.rule().kind() == Kind.TIMESTAMP
+            ? new LineCommand.ReserveTimestamps(
+                namespace.name(),
+                namespace.generation(),
+                0,
+                1,
+                LineCommand.ReserveTimestamps.NO_END)
+            : new LineCommand.ReserveRange(
+                namespace.name(),
+                namespace.generation(),
+                label,
+                1,
+                1,
+                line.period(),
+                LineCommand.Route.ANY);
+    Envelope envelope =
+        new Envelope(
+            NOBODY, IncarnationNumber.NONE, 0, 0, namespace.tenant(), "", "", 1, reservation);
+    Outcome outcome =
+        Dispatcher.decideAdmitted(new Transition(scratch.cluster(), scratch), envelope);
+    // The guard checks for a suspension only after a grant.
+    return !(outcome instanceof Rejected rejected)
+        || (rejected.reason() == RejectionReason.SEQUENCE_EXHAUSTED
+            && !Objects.requireNonNull(TenantRecord.of(scratch, namespace.tenant())).suspended());
   }
 
   /**

@@ -15,6 +15,7 @@ import io.tidemark.access.Grant;
 import io.tidemark.access.Grants;
 import io.tidemark.access.SecretHash;
 import io.tidemark.core.access.AccessCommand.BootstrapAccess;
+import io.tidemark.core.access.AccessCommand.ConfirmSecret;
 import io.tidemark.core.access.AccessCommand.CreateKey;
 import io.tidemark.core.access.AccessCommand.DeleteTenant;
 import io.tidemark.core.access.AccessCommand.NoteKeyUse;
@@ -34,6 +35,7 @@ import io.tidemark.core.access.AccessOutcome.TenantStored;
 import io.tidemark.core.access.AccessRecord;
 import io.tidemark.core.access.ApiKeyRecord;
 import io.tidemark.core.access.ApiKeyRecord.Lifetime;
+import io.tidemark.core.access.ApiKeyRecord.Rate;
 import io.tidemark.core.access.ApiKeyRecord.Secrets;
 import io.tidemark.core.access.ApiKeyRecord.Terms;
 import io.tidemark.core.access.TenantLimits;
@@ -43,7 +45,9 @@ import io.tidemark.core.access.TenantRecord.Predecessor;
 import io.tidemark.core.command.Command;
 import io.tidemark.core.command.Outcome;
 import io.tidemark.core.state.OneRow;
+import io.tidemark.core.value.Precondition;
 import io.tidemark.core.value.TenantId;
+import java.util.List;
 
 /** Encodes the commands, outcomes and records of access control. */
 final class AccessEncoding {
@@ -96,6 +100,9 @@ final class AccessEncoding {
               f.text(Lifetime::createdBy),
               f.number(Lifetime::endMillis)));
 
+  private static final Codec<Rate> RATE =
+      tuple(f -> new Rate(f.field(KEY_ID, Rate::key), f.number(Rate::idsPerSecond)));
+
   private static final Codec<ApiKeyRecord> KEY_RECORD =
       versioned(f ->
           new ApiKeyRecord(
@@ -105,7 +112,9 @@ final class AccessEncoding {
               f.field(SECRETS, ApiKeyRecord::secrets),
               f.field(LIFETIME, ApiKeyRecord::lifetime),
               f.number(ApiKeyRecord::usedMillis),
-              f.field(PROPOSAL, ApiKeyRecord::lastChange)));
+              f.field(PROPOSAL, ApiKeyRecord::lastChange),
+              f.optional(RATE.list(), ApiKeyRecord::makersRates, List.of()),
+              f.optional(Codec.FLAG, ApiKeyRecord::unconfirmed, false)));
 
   private static final Codec<Predecessor> PREDECESSOR =
       array(f ->
@@ -154,7 +163,14 @@ final class AccessEncoding {
             new RotateKey(
                 f.field(KEY_ID, RotateKey::id),
                 f.field(SECRET, RotateKey::secret),
-                f.number(RotateKey::overlapMillis)));
+                f.number(RotateKey::overlapMillis),
+                f.ifPresent(SECRET, RotateKey::presented)));
+    union.add(
+        "confirm_secret",
+        ConfirmSecret.class,
+        f ->
+            new ConfirmSecret(
+                f.field(KEY_ID, ConfirmSecret::id), f.field(SECRET, ConfirmSecret::secret)));
     union.add("revoke_key", RevokeKey.class, f -> new RevokeKey(f.field(KEY_ID, RevokeKey::id)));
     union.add(
         "access",
@@ -184,11 +200,19 @@ final class AccessEncoding {
             new PutTenant(
                 f.field(TENANT, PutTenant::tenant),
                 f.field(LIMITS, PutTenant::limits),
-                f.optional(KEPT_LIMITS, PutTenant::kept, Kept.NONE)));
+                f.optional(KEPT_LIMITS, PutTenant::kept, Kept.NONE),
+                f.optional(
+                    CommandEncoding.PRECONDITION, PutTenant::precondition, Precondition.none())));
     union.add(
         "delete_tenant",
         DeleteTenant.class,
-        f -> new DeleteTenant(f.field(TENANT, DeleteTenant::tenant)));
+        f ->
+            new DeleteTenant(
+                f.field(TENANT, DeleteTenant::tenant),
+                f.optional(
+                    CommandEncoding.PRECONDITION,
+                    DeleteTenant::precondition,
+                    Precondition.none())));
   }
 
   static void addOutcomes(Union<Outcome> union) {

@@ -17,19 +17,22 @@ import io.tidemark.core.incarnation.IncarnationCommand.FinishUpgrade;
 import io.tidemark.core.incarnation.IncarnationCommand.RegisterIncarnation;
 import io.tidemark.core.incarnation.IncarnationCommand.ReportClock;
 import io.tidemark.core.line.LineCommand;
+import io.tidemark.core.line.LineCommand.CreateCounter;
+import io.tidemark.core.line.LineCommand.LeaderSkip;
 import io.tidemark.core.line.LineCommand.RaiseHighWaterMark;
 import io.tidemark.core.line.LineCommand.ReserveRange;
+import io.tidemark.core.line.LineCommand.ReserveTimestamps;
 import io.tidemark.core.line.LineCommand.SealRange;
 import io.tidemark.core.line.LineCommand.SkipValues;
 import io.tidemark.core.namespace.NamespaceCommand.DeleteNamespace;
 import io.tidemark.core.namespace.NamespaceCommand.PutNamespace;
-import io.tidemark.core.namespace.Precondition;
-import io.tidemark.core.namespace.Precondition.Absent;
-import io.tidemark.core.namespace.Precondition.AbsentSince;
-import io.tidemark.core.namespace.Precondition.AtGeneration;
-import io.tidemark.core.namespace.Precondition.None;
-import io.tidemark.core.namespace.Precondition.Present;
 import io.tidemark.core.value.DocumentDetails;
+import io.tidemark.core.value.Precondition;
+import io.tidemark.core.value.Precondition.Absent;
+import io.tidemark.core.value.Precondition.AbsentSince;
+import io.tidemark.core.value.Precondition.AtGeneration;
+import io.tidemark.core.value.Precondition.None;
+import io.tidemark.core.value.Precondition.Present;
 import io.tidemark.core.value.TimeWindow;
 import io.tidemark.core.window.WindowCommand.ClaimWorker;
 import io.tidemark.core.window.WindowCommand.ExtendWindow;
@@ -43,8 +46,11 @@ import java.util.function.Predicate;
 final class CommandEncoding {
 
   private static final Codec<WindowOwner> OWNER = owners().items().inTuple();
-  private static final Codec<Precondition> PRECONDITION = preconditions().items().inTuple();
+  static final Codec<Precondition> PRECONDITION = preconditions().items().inTuple();
 
+  private static final Codec<PutNamespace> PUT = Codec.array(CommandEncoding::put);
+  private static final Codec<LeaderSkip> LEADER_SKIP =
+      Codec.array(f -> new LeaderSkip(f.number(LeaderSkip::from), f.number(LeaderSkip::term)));
   static final Codec<Command> COMMAND = commands().items().inArray();
 
   private CommandEncoding() {}
@@ -68,6 +74,7 @@ final class CommandEncoding {
     TimeEncoding.addCommands(union);
     RestoreEncoding.addCommands(union);
     RegisterEncoding.addCommands(union);
+    SeriesEncoding.addCommands(union);
     TokenEncoding.addCommands(union);
     TransactionEncoding.addCommands(union);
     return union;
@@ -102,7 +109,22 @@ final class CommandEncoding {
                 f.optional(WINDOW, ReserveRange::period, TimeWindow.EMPTY),
                 f.optional(FLAG, ReserveRange::late, false),
                 f.optional(DETAILS, ReserveRange::details, DocumentDetails.NONE),
-                f.optional(NUMBER, ReserveRange::dateEndMillis, LineCommand.NO_DATE_END)));
+                f.optional(NUMBER, ReserveRange::dateEndMillis, LineCommand.NO_DATE_END),
+                f.optional(EnumEncoding.ROUTE, ReserveRange::route, LineCommand.Route.ANY)));
+    union.add(
+        "create_counter",
+        CreateCounter.class,
+        f -> new CreateCounter(f.field(PUT, CreateCounter::put), f.number(CreateCounter::count)));
+    union.add(
+        "reserve_timestamps",
+        ReserveTimestamps.class,
+        f ->
+            new ReserveTimestamps(
+                f.field(NAME, ReserveTimestamps::namespace),
+                f.number(ReserveTimestamps::generation),
+                f.number(ReserveTimestamps::stamp),
+                f.number(ReserveTimestamps::count),
+                f.number(ReserveTimestamps::endMillis)));
     union.add(
         "seal",
         SealRange.class,
@@ -133,7 +155,8 @@ final class CommandEncoding {
                 f.field(WINDOW, SkipValues::period),
                 f.number(SkipValues::to),
                 f.field(EnumEncoding.GAP, SkipValues::cause),
-                f.text(SkipValues::reason)));
+                f.text(SkipValues::reason),
+                f.ifPresent(LEADER_SKIP, SkipValues::byLeader)));
   }
 
   private static void addWindowCommands(Union<Command> union) {
@@ -165,17 +188,7 @@ final class CommandEncoding {
   }
 
   private static void addNamespaceCommands(Union<Command> union) {
-    union.add(
-        "put",
-        PutNamespace.class,
-        f ->
-            new PutNamespace(
-                f.field(NAME, PutNamespace::namespace),
-                f.field(RuleEncoding.RULE, PutNamespace::rule),
-                f.field(PRECONDITION, PutNamespace::precondition),
-                f.optional(FLAG, PutNamespace::neverIssued, false),
-                f.optional(FLAG, PutNamespace::immediateRetention, false),
-                f.optional(Codec.TEXT, PutNamespace::spelling, "")));
+    union.add("put", PutNamespace.class, CommandEncoding::put);
     union.add(
         "delete",
         DeleteNamespace.class,
@@ -183,6 +196,16 @@ final class CommandEncoding {
             new DeleteNamespace(
                 f.field(NAME, DeleteNamespace::namespace),
                 f.field(PRECONDITION, DeleteNamespace::precondition)));
+  }
+
+  private static PutNamespace put(Fields<PutNamespace> f) {
+    return new PutNamespace(
+        f.field(NAME, PutNamespace::namespace),
+        f.field(RuleEncoding.RULE, PutNamespace::rule),
+        f.field(PRECONDITION, PutNamespace::precondition),
+        f.optional(FLAG, PutNamespace::neverIssued, false),
+        f.optional(FLAG, PutNamespace::immediateRetention, false),
+        f.optional(Codec.TEXT, PutNamespace::spelling, ""));
   }
 
   static Union<WindowOwner> owners() {

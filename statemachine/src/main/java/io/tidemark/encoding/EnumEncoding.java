@@ -9,9 +9,11 @@ import io.tidemark.core.archive.ArchiveRecord.RestoreMark;
 import io.tidemark.core.command.RejectionReason;
 import io.tidemark.core.compensation.CompensationState;
 import io.tidemark.core.line.GapRecord;
+import io.tidemark.core.line.LineCommand;
 import io.tidemark.core.namespace.Kind;
 import io.tidemark.core.namespace.SequenceMode;
 import io.tidemark.core.register.ImportRow;
+import io.tidemark.core.series.SeriesCommand;
 import io.tidemark.core.transaction.TransactionRecord;
 import io.tidemark.core.transaction.TransactionState;
 import io.tidemark.layout.SnowflakeLayout.FieldOrder;
@@ -40,6 +42,7 @@ final class EnumEncoding {
                 case KSUID -> "ksuid";
                 case NANOID -> "nanoid";
                 case OBJECTID -> "objectid";
+                case TIMESTAMP -> "timestamp";
               });
 
   static final Codec<UuidRendering> RENDERING =
@@ -208,6 +211,28 @@ final class EnumEncoding {
                 case EXACT -> "exact";
               });
 
+  static final Codec<SeriesCommand.IfPresent> IF_PRESENT =
+      named(
+          "treatment of an existing series",
+          SeriesCommand.IfPresent.values(),
+          treatment ->
+              switch (treatment) {
+                case KEEP -> "keep";
+                case REFUSE -> "refuse";
+                case RAISE -> "raise";
+              });
+
+  static final Codec<LineCommand.Route> ROUTE =
+      named(
+          "route of a reservation",
+          LineCommand.Route.values(),
+          route ->
+              switch (route) {
+                case ANY -> "any";
+                case DIRECT -> "direct";
+                case LEADER -> "leader";
+              });
+
   static final Codec<RejectionReason> REASON =
       named(
           "rejection reason",
@@ -250,6 +275,7 @@ final class EnumEncoding {
                 case TENANT_NOT_FOUND -> "tenant_not_found";
                 case TENANT_IN_USE -> "tenant_in_use";
                 case TENANT_SUSPENDED -> "tenant_suspended";
+                case HELD_BY_LEADER -> "held_by_leader";
                 case LIMIT_REACHED -> "limit_reached";
                 case KEY_REUSED -> "key_reused";
                 case NOT_REPEATABLE -> "not_repeatable";

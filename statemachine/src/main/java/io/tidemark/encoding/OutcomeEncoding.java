@@ -50,6 +50,7 @@ final class OutcomeEncoding {
     TenantEncoding.addOutcomes(union);
     TimeEncoding.addOutcomes(union);
     RegisterEncoding.addOutcomes(union);
+    SeriesEncoding.addOutcomes(union);
     TokenEncoding.addOutcomes(union);
     TransactionEncoding.addOutcomes(union);
     return union;

@@ -21,7 +21,9 @@ import static io.tidemark.encoding.ValueEncoding.WORKER_RANGE;
 
 import io.tidemark.core.command.ProposalId;
 import io.tidemark.core.incarnation.IncarnationRecord;
+import io.tidemark.core.line.LastRange;
 import io.tidemark.core.line.LineRecord;
+import io.tidemark.core.line.PendingSummary;
 import io.tidemark.core.line.RangeRecord;
 import io.tidemark.core.line.UseSamples;
 import io.tidemark.core.line.UseSamples.Sample;
@@ -73,6 +75,23 @@ public final class RecordEncoding {
               f.field(SAMPLE, UseSamples::newer),
               f.number(UseSamples::latestMillis)));
 
+  private static final Codec<LastRange> LAST_RANGE =
+      array(f ->
+          new LastRange(
+              f.number(LastRange::first),
+              f.number(LastRange::end),
+              f.field(INCARNATION, LastRange::incarnation),
+              f.number(LastRange::reservedMillis),
+              f.number(LastRange::leaderTerm),
+              f.number(LastRange::nonce)));
+
+  private static final Codec<PendingSummary> PENDING_SUMMARY =
+      array(f ->
+          new PendingSummary(
+              f.number(PendingSummary::minute),
+              f.number(PendingSummary::last),
+              f.number(PendingSummary::count)));
+
   static final Codec<LineRecord> LINE_RECORD =
       versioned(f ->
           new LineRecord(
@@ -83,7 +102,9 @@ public final class RecordEncoding {
               f.field(INCARNATION, LineRecord::raiseIncarnation),
               f.optional(WINDOW, LineRecord::period, TimeWindow.EMPTY),
               f.optional(TEXT, LineRecord::lastDay, ""),
-              f.optional(USE_SAMPLES, LineRecord::samples, UseSamples.NONE)));
+              f.optional(USE_SAMPLES, LineRecord::samples, UseSamples.NONE),
+              f.optional(LAST_RANGE, LineRecord::lastRange, LastRange.NONE),
+              f.optional(PENDING_SUMMARY, LineRecord::summary, PendingSummary.NONE)));
 
   static final Codec<RangeRecord> RANGE_RECORD =
       versioned(f ->
@@ -177,7 +198,10 @@ public final class RecordEncoding {
     FormerRetention formerRetention =
         f.optional(FORMER_RETENTION, NamespaceRecord::formerRetention, FormerRetention.NONE);
     String spelling = f.optional(TEXT, row -> row.pastUse().spelling(), "");
-    PastUse pastUse = new PastUse(reserved, closedMillis, neverIssued, formerTemplates, spelling);
+    boolean createdLate = f.optional(FLAG, row -> row.pastUse().createdLate(), false);
+    long cosmeticChanges = f.optional(NUMBER, NamespaceRecord::cosmeticChanges, 0L);
+    PastUse pastUse =
+        new PastUse(reserved, closedMillis, neverIssued, formerTemplates, spelling, createdLate);
     return new NamespaceRecord(
         tenant,
         name,
@@ -188,7 +212,8 @@ public final class RecordEncoding {
         deleted,
         lastChange,
         changedMillis,
-        formerRetention);
+        formerRetention,
+        cosmeticChanges);
   }
 
   private static ClusterRecord cluster(Fields<ClusterRecord> f) {

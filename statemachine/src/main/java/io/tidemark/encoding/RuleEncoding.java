@@ -17,6 +17,7 @@ import io.tidemark.core.namespace.NamespaceRule;
 import io.tidemark.core.namespace.Numbering;
 import io.tidemark.core.namespace.SequenceRule;
 import io.tidemark.core.namespace.SequenceRule.RangeSize;
+import io.tidemark.core.namespace.SeriesCounter;
 import io.tidemark.core.namespace.SnowflakeRule;
 import io.tidemark.period.Reset;
 import io.tidemark.period.YearStart;
@@ -43,14 +44,7 @@ final class RuleEncoding {
               f.field(EnumEncoding.RESET, Printing::reset),
               f.text(Printing::zone)));
 
-  private static final Codec<Numbering> NUMBERING =
-      inline(f ->
-          new Numbering(
-              f.number(Numbering::earlyMillis),
-              f.flag(Numbering::chronological),
-              f.flag(Numbering::sharedCounter),
-              f.optional(ValueEncoding.TEXTS, Numbering::allowedSeries, List.of()),
-              f.optional(Codec.INTEGER, Numbering::maxLength, 0)));
+  private static final Codec<Numbering> NUMBERING = inline(RuleEncoding::numbering);
 
   private static final Codec<YearStart> YEAR_START =
       TEXT.map(RuleEncoding::parseYearStart, YearStart::toString);
@@ -94,6 +88,25 @@ final class RuleEncoding {
             f.optional(YEAR_START, rule -> rule.periods().yearStart(), YearStart.JANUARY_1))
         .withLate(f.optional(NUMBER, rule -> rule.periods().lateMillis(), 0L))
         .withNumbering(f.optional(NUMBERING, SequenceRule::numbering, Numbering.DEFAULT));
+  }
+
+  private static Numbering numbering(Fields<Numbering> f) {
+    long earlyMillis = f.number(Numbering::earlyMillis);
+    boolean chronological = f.flag(Numbering::chronological);
+    SeriesCounter printed =
+        f.flag(Numbering::sharedCounter) ? SeriesCounter.SHARED : SeriesCounter.SEPARATE;
+    List<String> allowedSeries =
+        f.optional(ValueEncoding.TEXTS, Numbering::allowedSeries, List.of());
+    int maxLength = f.optional(Codec.INTEGER, Numbering::maxLength, 0);
+    boolean unprinted =
+        f.optional(
+            Codec.FLAG, numbering -> numbering.seriesCounter() == SeriesCounter.UNPRINTED, false);
+    return new Numbering(
+        earlyMillis,
+        chronological,
+        unprinted ? SeriesCounter.UNPRINTED : printed,
+        allowedSeries,
+        maxLength);
   }
 
   static Union<Form> forms() {

@@ -72,7 +72,8 @@ public final class Schema {
               TenantEncoding.PURGES,
               TenantEncoding.USAGE,
               TokenEncoding.KEYS_BY_TENANT,
-              LimitEncoding.SPELLINGS));
+              LimitEncoding.SPELLINGS,
+              SeriesEncoding.UNPRINTED));
 
   private static final int ABSENT = -1;
 

@@ -24,6 +24,7 @@ import io.tidemark.core.access.TokenOutcome.TokenIssuerStored;
 import io.tidemark.core.command.Command;
 import io.tidemark.core.command.Outcome;
 import io.tidemark.core.state.OneRow;
+import io.tidemark.core.value.Precondition;
 
 /** Encodes the commands, outcomes and records of tokens. */
 final class TokenEncoding {
@@ -91,11 +92,21 @@ final class TokenEncoding {
                 f.field(TRUSTED, PutTokenIssuer::trusted),
                 f.list(TEXT, PutTokenIssuer::keys),
                 f.optional(Codec.FLAG, PutTokenIssuer::removesClaims, false),
-                f.optional(Codec.FLAG, PutTokenIssuer::keepsSubjects, false)));
+                f.optional(Codec.FLAG, PutTokenIssuer::keepsSubjects, false),
+                f.optional(
+                    CommandEncoding.PRECONDITION,
+                    PutTokenIssuer::precondition,
+                    Precondition.none())));
     union.add(
         "delete_token_issuer",
         DeleteTokenIssuer.class,
-        f -> new DeleteTokenIssuer(f.field(TOKEN_ISSUER_NAME, DeleteTokenIssuer::name)));
+        f ->
+            new DeleteTokenIssuer(
+                f.field(TOKEN_ISSUER_NAME, DeleteTokenIssuer::name),
+                f.optional(
+                    CommandEncoding.PRECONDITION,
+                    DeleteTokenIssuer::precondition,
+                    Precondition.none())));
     union.add(
         "issuer_keys",
         RenewTokenIssuerKeys.class,

@@ -11,6 +11,7 @@ import io.tidemark.crypto.MasterKeys;
 import io.tidemark.replica.apply.AppliedListener;
 import io.tidemark.replica.apply.ConflictHalt;
 import io.tidemark.replica.apply.EntryApplier;
+import io.tidemark.replica.disk.CopyMarker;
 import io.tidemark.replica.disk.CorruptionMarker;
 import io.tidemark.replica.disk.DivergenceMarker;
 import io.tidemark.replica.disk.DurabilityMarker;
@@ -182,6 +183,7 @@ public final class Replica {
    */
   public void beginInstall(boolean loading) {
     try {
+      new CopyMarker(directory).set();
       snapshots.beginInstall(loading);
     } catch (RuntimeException e) {
       if (e instanceof BrokenSnapshotException) {

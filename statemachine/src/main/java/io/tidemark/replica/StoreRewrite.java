@@ -2,16 +2,15 @@ package io.tidemark.replica;
 
 import io.tidemark.core.fault.BrokenInvariantException;
 import io.tidemark.core.state.Store;
+import io.tidemark.core.state.View;
 import io.tidemark.crypto.DataKey;
 import io.tidemark.crypto.MasterKeys;
-import io.tidemark.encoding.Schema;
 import io.tidemark.replica.apply.LogReplay;
 import io.tidemark.replica.disk.SnapshotStorage;
 import io.tidemark.replica.live.LiveStore;
 import io.tidemark.snapshot.Progress;
 import io.tidemark.snapshot.SnapshotFile;
 import io.tidemark.snapshot.SnapshotSource;
-import io.tidemark.store.HistoryTotals;
 import io.tidemark.store.HybridStore;
 import java.io.IOException;
 import java.util.List;
@@ -118,12 +117,7 @@ final class StoreRewrite {
   }
 
   private static List<Object> summaryOf(Store store) {
-    HistoryTotals totals = ((HybridStore) store).historyTotals();
-    return store.read(view ->
-        List.of(
-            view.cluster(),
-            Schema.CURRENT.tables().stream().map(table -> view.table(table.id()).rows()).toList(),
-            HistoryTotals.COMPARABLE.stream().map(totals::of).toList()));
+    return List.of(store.read(View::cluster), ((HybridStore) store).comparableTotals());
   }
 
   /** Deletes the copy, once the background thread has stopped. Does not block. */

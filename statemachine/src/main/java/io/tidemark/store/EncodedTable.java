@@ -11,11 +11,11 @@ import org.jspecify.annotations.Nullable;
 /** A table of records on top of its encoded rows, inside one transaction. */
 final class EncodedTable<K extends Comparable<? super K>, V> implements Table<K, V>, EncodedRows {
 
-  private final Rows rows;
+  private final Rows.Counted rows;
   private final TableEncoding<K, V> encoding;
   private final LastRecord<V> records;
 
-  EncodedTable(Rows rows, TableEncoding<K, V> encoding, LastRecord<V> records) {
+  EncodedTable(Rows.Counted rows, TableEncoding<K, V> encoding, LastRecord<V> records) {
     this.rows = rows;
     this.encoding = encoding;
     this.records = records;

@@ -71,11 +71,6 @@ final class EncryptedRows implements Rows {
   }
 
   @Override
-  public long count() {
-    return stored.count();
-  }
-
-  @Override
   public void scan(byte[] from, BiPredicate<byte[], byte[]> visitor) {
     scanInOrder(rows -> stored.scan(cipher.prefix(from), rows), from, visitor);
   }

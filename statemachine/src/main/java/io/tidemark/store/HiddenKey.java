@@ -10,6 +10,7 @@ import io.tidemark.core.lease.LeaseRecord;
 import io.tidemark.core.lease.PoolNumberRecord;
 import io.tidemark.core.lease.PoolRecord;
 import io.tidemark.core.line.SeriesRecord;
+import io.tidemark.core.series.UnprintedSeries;
 import io.tidemark.core.state.IdempotencyIndex;
 import io.tidemark.core.transaction.TransactionDeadline;
 import io.tidemark.core.transaction.TransactionRecord;
@@ -33,6 +34,7 @@ record HiddenKey(int numberBytes, int trailingBytes) {
           Map.entry(RefRecord.TABLE.tag(), AFTER_NUMBER),
           Map.entry(Corrections.TABLE.tag(), AFTER_NUMBER),
           Map.entry(SeriesRecord.TABLE.tag(), AFTER_NUMBER),
+          Map.entry(UnprintedSeries.TABLE.tag(), AFTER_NUMBER),
           Map.entry(SeriesRecord.RESERVED_CAPACITY.tag(), AFTER_NUMBER),
           Map.entry(DocumentIndex.BY_ID.tag(), new HiddenKey(0, Long.BYTES)),
           Map.entry(TransactionRecord.TABLE.tag(), AFTER_TENANT),

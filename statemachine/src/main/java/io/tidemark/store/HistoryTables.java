@@ -7,6 +7,7 @@ import io.tidemark.core.document.RefRecord;
 import io.tidemark.core.event.EventRecord;
 import io.tidemark.core.line.GapRecord;
 import io.tidemark.core.line.SeriesRecord;
+import io.tidemark.core.series.UnprintedSeries;
 import io.tidemark.core.state.IdempotencyBatch;
 import io.tidemark.core.state.IdempotencyIndex;
 import io.tidemark.core.state.TableId;
@@ -35,6 +36,7 @@ final class HistoryTables {
           TransactionOfValues.TABLE,
           GapRecord.TABLE,
           SeriesRecord.TABLE,
+          UnprintedSeries.TABLE,
           DocumentIndex.IN_ORDER,
           DocumentIndex.BY_ID,
           Corrections.TABLE,

@@ -2,10 +2,8 @@ package io.tidemark.store;
 
 import io.tidemark.core.state.TableId;
 import io.tidemark.core.value.LogPosition;
-import io.tidemark.encoding.Schema;
 import java.nio.ByteBuffer;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 
 /**
@@ -15,12 +13,6 @@ import java.util.Map;
  * @param tables the totals of the tables that have rows, by tag
  */
 public record HistoryTotals(long index, Map<Integer, TableTotals> tables) {
-
-  /** The tables whose totals are equal on all replicas. Derived tables are local to a node. */
-  public static final List<TableId<?, ?>> COMPARABLE =
-      HistoryTables.ALL.stream()
-          .filter(id -> Schema.CURRENT.tables().stream().anyMatch(table -> table.id().equals(id)))
-          .toList();
 
   /** The key of this record in RocksDB. No table has the tag 0. */
   static final byte[] KEY = {0};

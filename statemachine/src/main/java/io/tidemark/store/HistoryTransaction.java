@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The history inside one transaction. Changes stay in memory until the commit. Used by one thread.
  */
-final class HistoryTransaction {
+final class HistoryTransaction implements CountedRows.Totals {
 
   private final RocksDatabase database;
   private final HistoryVersion base;
@@ -48,8 +48,9 @@ final class HistoryTransaction {
     this.read = writable ? new HashMap<>() : null;
   }
 
-  Rows rows(TableId<?, ?> table) {
-    return new CountedRows(table, database.encrypted(new StoredRows(table), table.tag(), heads));
+  CountedRows rows(TableId<?, ?> table) {
+    return new CountedRows(
+        table, database.encrypted(new StoredRows(table), table.tag(), heads), this, scope);
   }
 
   Map<byte[], byte[]> changes() {
@@ -82,72 +83,19 @@ final class HistoryTransaction {
     return value.length == 0 ? null : value;
   }
 
-  private TableTotals totalsOf(TableId<?, ?> table) {
+  @Override
+  public TableTotals totalsOf(TableId<?, ?> table) {
     return changedTotals.getOrDefault(table.tag(), base.totals().of(table));
   }
 
-  /** Maintains the totals. They are over plaintext, so they are equal with any key or none. */
-  private final class CountedRows implements Rows {
-    private final TableId<?, ?> table;
-    private final Rows rows;
+  @Override
+  public void putTotals(TableId<?, ?> table, TableTotals totals) {
+    changedTotals.put(table.tag(), totals);
+  }
 
-    CountedRows(TableId<?, ?> table, Rows rows) {
-      this.table = table;
-      this.rows = rows;
-    }
-
-    @Override
-    public byte @Nullable [] get(byte[] key) {
-      return rows.get(key);
-    }
-
-    @Override
-    public void put(byte[] key, byte[] value) {
-      TableTotals totals = totalsWithout(key).plus(HistoryTables.key(table.tag(), key), value);
-      rows.put(key, value);
-      changedTotals.put(table.tag(), totals);
-    }
-
-    @Override
-    public void delete(byte[] key) {
-      TableTotals totals = totalsWithout(key);
-      rows.delete(key);
-      changedTotals.put(table.tag(), totals);
-    }
-
-    private TableTotals totalsWithout(byte[] key) {
-      scope.checkWritable();
-      byte[] replaced = rows.get(key);
-      return replaced == null
-          ? totalsOf(table)
-          : totalsOf(table).minus(HistoryTables.key(table.tag(), key), replaced);
-    }
-
-    @Override
-    public long count() {
-      return rows.count();
-    }
-
-    @Override
-    public void scan(byte[] from, BiPredicate<byte[], byte[]> visitor) {
-      rows.scan(from, visitor);
-    }
-
-    @Override
-    public void scanAll(BiPredicate<byte[], byte[]> visitor) {
-      rows.scanAll(visitor);
-    }
-
-    @Override
-    public void scanUnordered(
-        byte[] first, byte @Nullable [] from, BiPredicate<byte[], byte[]> visitor) {
-      rows.scanUnordered(first, from, visitor);
-    }
-
-    @Override
-    public String scanOrder() {
-      return rows.scanOrder();
-    }
+  @Override
+  public StoreFailedException corrupt(String found) {
+    return StoreFailedException.corruptHistory(found, null);
   }
 
   /** A table's rows as RocksDB stores them, with this transaction's changes. */
@@ -175,14 +123,9 @@ final class HistoryTransaction {
     }
 
     @Override
-    public long count() {
-      scope.checkReadable();
-      return totalsOf(table).rows();
-    }
-
-    @Override
     public void scan(byte[] from, BiPredicate<byte[], byte[]> visitor) {
-      if (count() > 0) {
+      scope.checkReadable();
+      if (totalsOf(table).rows() > 0) {
         base.scan(
             HistoryTables.key(table.tag(), from),
             changes,

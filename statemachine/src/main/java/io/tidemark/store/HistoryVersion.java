@@ -152,8 +152,7 @@ final class HistoryVersion {
           });
     }
     if (!found[0].equals(totals.of(table))) {
-      throw StoreFailedException.corruptHistory(
-          "table %s has %s, but %s was written".formatted(table, found[0], totals.of(table)), null);
+      throw StoreFailedException.corruptHistory(found[0].describe(table, totals.of(table)), null);
     }
     return true;
   }

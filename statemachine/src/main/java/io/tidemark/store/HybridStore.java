@@ -9,11 +9,14 @@ import io.tidemark.core.transaction.TransactionDeadline;
 import io.tidemark.core.value.TenantId;
 import io.tidemark.crypto.DataKey;
 import io.tidemark.encoding.Schema;
+import io.tidemark.encoding.TableEncoding;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BooleanSupplier;
@@ -253,6 +256,24 @@ public final class HybridStore implements Store {
   /** Returns the totals of the history after the latest commit. */
   public HistoryTotals historyTotals() {
     return history.current().totals();
+  }
+
+  /**
+   * Returns the totals that are equal on all replicas, after the latest commit. Derived tables are
+   * local to a node. Only the writer may call it.
+   *
+   * @return by name. Adjacent versions compare these, so a name must keep its meaning
+   */
+  public Map<String, TableTotals> comparableTotals() {
+    HistoryTotals inHistory = historyTotals();
+    Map<String, TableTotals> totals = new HashMap<>();
+    for (TableEncoding<?, ?> table : Schema.CURRENT.tables()) {
+      TableId<?, ?> id = table.id();
+      totals.put(id.name(), isHistory.test(id) ? inHistory.of(id) : lmdb.totalsOf(id));
+    }
+    totals.put(
+        "open_" + TransactionDeadline.TABLE.name(), lmdb.totalsOf(TransactionDeadline.TABLE));
+    return totals;
   }
 
   /**

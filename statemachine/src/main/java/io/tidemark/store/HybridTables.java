@@ -44,7 +44,7 @@ final class HybridTables implements Tables {
     if (!isHistory.test(id)) {
       return lmdb.table(id);
     }
-    Rows rows = history.rows(id);
+    Rows.Counted rows = history.rows(id);
     if (id.equals(TransactionDeadline.TABLE)) {
       rows = new SplitRows(lmdb.rows(id), HistoryTables.FIRST_ENDED_DEADLINE, rows);
     }

@@ -43,6 +43,6 @@ record LmdbDatabases(Schema schema, Dbi<ByteBuffer> meta, List<OfTable<?, ?>> ta
   }
 
   private static Dbi<ByteBuffer> open(Env<ByteBuffer> env, String name) {
-    return env.openDbi(name, DbiFlags.MDB_CREATE);
+    return env.dbiBuilder().name(name).defaultComparator().flags(DbiFlags.MDB_CREATE).open();
   }
 }

@@ -6,7 +6,6 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Semaphore;
 import java.util.function.Function;
 import org.lmdbjava.Env;
-import org.lmdbjava.LmdbException;
 import org.lmdbjava.Txn;
 
 /**
@@ -45,12 +44,7 @@ final class LmdbReaders {
   /** Closes all pooled transactions. No reads may follow. */
   void close() {
     for (Txn<ByteBuffer> txn = idle.poll(); txn != null; txn = idle.poll()) {
-      try {
-        txn.renew(); // Closing a reset transaction would not free it.
-        txn.close();
-      } catch (LmdbException ignored) {
-        // The environment has failed, which was already reported. Closing it frees the rest.
-      }
+      txn.close();
     }
   }
 

@@ -1,6 +1,7 @@
 package io.tidemark.store;
 
 import io.tidemark.core.state.Store;
+import io.tidemark.core.state.TableId;
 import io.tidemark.core.state.Tables;
 import io.tidemark.core.state.View;
 import io.tidemark.crypto.DataKey;
@@ -9,7 +10,6 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.HexFormat;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Function;
@@ -33,7 +33,7 @@ import org.slf4j.LoggerFactory;
  *   <li>Readers see one committed state and never wait for the writer. At most {@link #READERS_MAX}
  *       run at once; further readers wait.
  *   <li>A write transaction belongs to the platform thread that began it, as LMDB's lock does.
- *   <li>A row with a wrong checksum fails the transaction.
+ *   <li>A row that is damaged, outdated or missing fails the transaction; see {@link LmdbRows}.
  *   <li>The map never grows. When it is full, the write transaction fails with {@link
  *       StoreFailedException} and has no effect.
  * </ol>
@@ -72,14 +72,15 @@ public final class LmdbStore implements Store {
   private final StoreLock lock = new StoreLock();
   private final LmdbReaders readers;
   private final SortedHeads heads = new SortedHeads();
+  private final RowChecksums checksums = new RowChecksums();
 
   private final Queue<ByteBuffer> keyBuffers = new ConcurrentLinkedQueue<>();
 
   /** The header of the latest commit. */
-  private volatile StoreHeader committed = StoreHeader.EMPTY;
+  private volatile StoreHeader committed;
 
   /** The header of the latest write, set before its commit, which may fail. */
-  private volatile StoreHeader prepared = StoreHeader.EMPTY;
+  private volatile StoreHeader prepared;
 
   private LmdbStore(
       Path directory,
@@ -94,6 +95,8 @@ public final class LmdbStore implements Store {
     this.databases = LmdbDatabases.open(env, schema);
     this.readers = new LmdbReaders(env, READERS_MAX);
     this.pageBytes = env.stat().pageSize;
+    this.committed = StoreHeader.empty(schema.stored().size());
+    this.prepared = committed;
   }
 
   /**
@@ -151,22 +154,22 @@ public final class LmdbStore implements Store {
   }
 
   private static Env<ByteBuffer> openEnv(Path directory, long mapSizeBytes, Schema schema) {
-    return Env.create()
-        .setMapSize(mapSizeBytes)
-        .setMaxDbs(LmdbDatabases.count(schema))
+    return Env.builder()
+        .mapSize(mapSizeBytes)
+        .maxDbs(LmdbDatabases.count(schema))
         // One more than may run, so that the semaphore is what readers wait for.
-        .setMaxReaders(READERS_MAX + 1)
-        .open(
-            directory.toFile(),
-            0600,
+        .maxReaders(READERS_MAX + 1)
+        .filePermissions(0600)
+        .flags(
             EnvFlags.MDB_NOSYNC,
             EnvFlags.MDB_NOMETASYNC,
             // Ties a reader to its transaction, not to its thread, which may be a virtual one.
-            EnvFlags.MDB_NOTLS);
+            EnvFlags.MDB_NOTLS)
+        .open(directory);
   }
 
   private static boolean lacksAddressSpace(LmdbException failure) {
-    return failure instanceof LmdbNativeException call && call.getResultCode() == ENOMEM;
+    return failure instanceof LmdbNativeException call && call.resultCode() == ENOMEM;
   }
 
   /**
@@ -234,9 +237,21 @@ public final class LmdbStore implements Store {
         });
         committed = prepared;
         heads.committed();
+        checksums.commit();
         return result;
+      } finally {
+        rollBackChecksums();
       }
     });
+  }
+
+  /** Later readers must not take the changes that were undone for a reason to see other rows. */
+  private void rollBackChecksums() {
+    checksums.rollBack();
+    if (checksums.changes() != committed.changes()) {
+      committed = committed.withChanges(checksums.changes());
+      prepared = committed;
+    }
   }
 
   private <R> R prepare(LmdbTables tables, Function<? super LmdbTables, R> change) {
@@ -251,6 +266,7 @@ public final class LmdbStore implements Store {
     lock.close(() -> {
       readers.close();
       env.close();
+      checksums.close();
     });
   }
 
@@ -272,11 +288,21 @@ public final class LmdbStore implements Store {
     ByteBuffer key = pooled == null ? LmdbDatabases.allocateKey() : pooled;
     Scope scope = new Scope(!txn.isReadOnly());
     try {
-      return function.apply(new LmdbTables(this, databases, txn, scope, key));
+      return function.apply(
+          new LmdbTables(new LmdbRows.Transaction(this, txn, scope, key), databases));
     } finally {
       scope.end();
       keyBuffers.add(key);
     }
+  }
+
+  /** Returns a table's totals after the latest commit. */
+  TableTotals totalsOf(TableId<?, ?> table) {
+    return committed.totals().get(databases.schema().indexOf(table));
+  }
+
+  RowChecksums checksums() {
+    return checksums;
   }
 
   /** Returns the writer's cache, which follows this store's commits. */
@@ -301,11 +327,11 @@ public final class LmdbStore implements Store {
     }
   }
 
-  /** Returns the exception for a row with a wrong checksum. */
-  StoreFailedException changed(byte[] key) {
+  /** Returns the exception for rows that differ from what was written. */
+  StoreFailedException corrupt(String found) {
     return new StoreFailedException(
-        "the live store in %s gave back a row other than it was written, under key %s; check the disk and the memory, and start the node again"
-            .formatted(directory, HexFormat.of().formatHex(key)));
+        "the live store in %s gave back %s; check the disk and the memory, and start the node again, which rebuilds the store"
+            .formatted(directory, found));
   }
 
   private static StoreFailedException failed(

@@ -7,45 +7,46 @@ import io.tidemark.core.state.TableId;
 import io.tidemark.core.state.Tables;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.lmdbjava.Dbi;
-import org.lmdbjava.Txn;
 
 /** The tables inside one transaction of a {@link LmdbStore}. Used by one thread. */
-final class LmdbTables implements Tables {
+final class LmdbTables implements Tables, CountedRows.Totals {
 
   private static final byte[] HEADER_VERSION = "version".getBytes(StandardCharsets.US_ASCII);
 
+  /** No table has this tag. */
+  private static final int META_TAG = 0;
+
+  private final LmdbRows.Transaction transaction;
   private final LmdbStore store;
   private final LmdbDatabases databases;
-  private final Txn<ByteBuffer> txn;
   private final Scope scope;
-  private final ByteBuffer keyBuffer;
   private final LmdbRows meta;
-  private StoreHeader header = StoreHeader.EMPTY;
+
+  // The fields of the header.
+  private @Nullable ClusterRecord cluster;
+  private long historyGeneration;
+  private List<TableTotals> totals = List.of();
+  private long changesSeen = RowChecksums.UNKNOWN;
 
   /** In schema order; each table is opened lazily. */
   private final @Nullable EncodedTable<?, ?>[] tables;
 
-  LmdbTables(
-      LmdbStore store,
-      LmdbDatabases databases,
-      Txn<ByteBuffer> txn,
-      Scope scope,
-      ByteBuffer keyBuffer) {
-    this.store = store;
+  LmdbTables(LmdbRows.Transaction transaction, LmdbDatabases databases) {
+    this.transaction = transaction;
+    this.store = transaction.store();
     this.databases = databases;
-    this.txn = txn;
-    this.scope = scope;
-    this.keyBuffer = keyBuffer;
-    this.meta = rows(databases.meta());
+    this.scope = transaction.scope();
+    this.meta = new LmdbRows(transaction, databases.meta(), META_TAG, RowChecksums.UNKNOWN);
     this.tables = new EncodedTable<?, ?>[databases.tables().size()];
   }
 
   @Override
   public ClusterRecord cluster() {
     scope.checkReadable();
-    ClusterRecord cluster = header.cluster();
     if (cluster == null) {
       throw new BrokenInvariantException("the live store holds no cluster");
     }
@@ -55,7 +56,7 @@ final class LmdbTables implements Tables {
   @Override
   public void putCluster(ClusterRecord cluster) {
     scope.checkWritable();
-    header = new StoreHeader(header.version(), cluster, header.historyGeneration());
+    this.cluster = cluster;
   }
 
   @Override
@@ -76,41 +77,57 @@ final class LmdbTables implements Tables {
   }
 
   /** Returns a table's encoded rows. */
-  Rows rows(TableId<?, ?> id) {
-    return store.encrypted(
-        rows(databases.tables().get(databases.schema().indexOf(id)).rows()),
-        id.tag(),
-        scope.isWritable());
+  CountedRows rows(TableId<?, ?> id) {
+    Dbi<ByteBuffer> database = databases.tables().get(databases.schema().indexOf(id)).rows();
+    Rows stored = new LmdbRows(transaction, database, id.tag(), changesSeen);
+    return new CountedRows(id, store.encrypted(stored, id.tag(), scope.isWritable()), this, scope);
+  }
+
+  @Override
+  public TableTotals totalsOf(TableId<?, ?> table) {
+    return totals.get(databases.schema().indexOf(table));
+  }
+
+  @Override
+  public void putTotals(TableId<?, ?> table, TableTotals changed) {
+    totals.set(databases.schema().indexOf(table), changed);
+  }
+
+  @Override
+  public StoreFailedException corrupt(String found) {
+    return store.corrupt("rows other than it was written: " + found);
   }
 
   /** Returns the generation of the history that belongs to these tables; see {@link History}. */
   long historyGeneration() {
-    return header.historyGeneration();
+    return historyGeneration;
   }
 
   void putHistoryGeneration(long generation) {
-    header = new StoreHeader(header.version(), header.cluster(), generation);
+    historyGeneration = generation;
   }
 
-  /** Returns the version of the header that belongs to this transaction's rows. */
+  /**
+   * Returns the version of the header that belongs to this transaction's rows. For the writer, it
+   * is verified like any row.
+   */
   long headerVersion() {
     byte[] stored = meta.get(HEADER_VERSION);
-    return stored == null ? StoreHeader.EMPTY.version() : ByteBuffer.wrap(stored).getLong();
+    return stored == null ? StoreHeader.FIRST_VERSION : ByteBuffer.wrap(stored).getLong();
   }
 
   /** Sets the header of that version. Must be called before the tables are used. */
   void begin(StoreHeader committed) {
-    header = committed;
+    cluster = committed.cluster();
+    historyGeneration = committed.historyGeneration();
+    totals = scope.isWritable() ? new ArrayList<>(committed.totals()) : committed.totals();
+    changesSeen = committed.changes();
   }
 
   /** Ends a write, and returns the header that readers see once it is committed. */
   StoreHeader finish() {
-    long version = header.version() + 1;
-    meta.put(HEADER_VERSION, ByteBuffer.allocate(Long.BYTES).putLong(version).array());
-    return new StoreHeader(version, header.cluster(), header.historyGeneration());
-  }
-
-  private LmdbRows rows(Dbi<ByteBuffer> database) {
-    return new LmdbRows(store, database, txn, scope, keyBuffer);
+    long next = headerVersion() + 1;
+    meta.put(HEADER_VERSION, ByteBuffer.allocate(Long.BYTES).putLong(next).array());
+    return new StoreHeader(next, cluster, historyGeneration, totals, store.checksums().changes());
   }
 }

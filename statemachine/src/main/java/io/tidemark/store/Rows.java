@@ -6,13 +6,16 @@ import org.jspecify.annotations.Nullable;
 /** The encoded rows of one table inside one transaction. Keys are ordered as unsigned bytes. */
 interface Rows {
 
+  /** Rows that know their number. */
+  interface Counted extends Rows {
+    long count();
+  }
+
   byte @Nullable [] get(byte[] key);
 
   void put(byte[] key, byte[] value);
 
   void delete(byte[] key);
-
-  long count();
 
   /** Visits the rows from a key on, until the visitor returns false. */
   void scan(byte[] from, BiPredicate<byte[], byte[]> visitor);

@@ -6,13 +6,13 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** A table whose lower keys are in one store, and whose other keys are in another. */
-final class SplitRows implements Rows {
+final class SplitRows implements Rows.Counted {
 
-  private final Rows lower;
+  private final Counted lower;
   private final byte[] firstUpperKey;
-  private final Rows upper;
+  private final Counted upper;
 
-  SplitRows(Rows lower, byte[] firstUpperKey, Rows upper) {
+  SplitRows(Counted lower, byte[] firstUpperKey, Counted upper) {
     this.lower = lower;
     this.firstUpperKey = firstUpperKey;
     this.upper = upper;

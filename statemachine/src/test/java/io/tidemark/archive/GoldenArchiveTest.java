@@ -109,8 +109,8 @@ final class GoldenArchiveTest {
 
   private static ArchivedEntry applyNext(RandomTraffic traffic, Store store) {
     // The traffic's positions have gaps, but its transaction ids follow them.
-    traffic.nextPosition();
-    LogPosition position = new LogPosition(1, store.read(View::cluster).applied().index() + 1);
+    long term = traffic.nextPosition().term();
+    LogPosition position = new LogPosition(term, store.read(View::cluster).applied().index() + 1);
     Entry entry = traffic.nextEntry();
     List<Reply> replies = store.write(tables -> ReplicatedState.apply(tables, position, entry));
     traffic.learn(replies);

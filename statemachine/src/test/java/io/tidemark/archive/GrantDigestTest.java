@@ -8,6 +8,7 @@ import io.tidemark.core.command.Outcome;
 import io.tidemark.core.command.RejectionReason;
 import io.tidemark.core.command.Reply;
 import io.tidemark.core.line.LineOutcome;
+import io.tidemark.core.series.SeriesOutcome;
 import io.tidemark.core.value.ClusterSecret;
 import io.tidemark.core.value.DocumentDetails;
 import io.tidemark.core.value.IdRange;
@@ -28,7 +29,8 @@ final class GrantDigestTest {
 
   @Test
   void everySubjectIsDigestedOrKnownToGrantNoNumbers() {
-    String digested = "command document incarnation issuer lease line register transaction window";
+    String digested =
+        "command document incarnation issuer lease line register series transaction window";
     String withoutNumbers =
         "access archive compensation encryption event limit namespace tenant time";
     Set<String> known = Set.of((digested + " " + withoutNumbers).split(" "));
@@ -50,6 +52,18 @@ final class GrantDigestTest {
             digest(range(1, "2026", 6), rejected),
             digest(rejected, range(1, "2026", 5)),
             digest(range(1, "2026", 5), new LineOutcome.RangeSealed()));
+    assertEquals(digests.size(), Set.copyOf(digests).size());
+  }
+
+  @Test
+  void theValuesOfEachUnprintedSeriesChangeTheDigest() {
+    List<Long> digests =
+        List.of(
+            digest(new SeriesOutcome.Taken(1, List.of(5L, 7L), 1, 1)),
+            digest(new SeriesOutcome.Taken(2, List.of(5L, 7L), 1, 1)),
+            digest(new SeriesOutcome.Taken(1, List.of(7L, 5L), 1, 1)),
+            digest(new SeriesOutcome.Taken(1, List.of(5L, 7L), 2, 1)));
+
     assertEquals(digests.size(), Set.copyOf(digests).size());
   }
 

@@ -34,7 +34,6 @@ import io.tidemark.core.namespace.NamespaceCommand;
 import io.tidemark.core.namespace.NamespaceOutcome;
 import io.tidemark.core.namespace.NamespaceRecord;
 import io.tidemark.core.namespace.NamespaceRule;
-import io.tidemark.core.namespace.Precondition;
 import io.tidemark.core.namespace.SequenceMode;
 import io.tidemark.core.namespace.SequenceRule;
 import io.tidemark.core.namespace.SequenceRule.RangeSize;
@@ -56,6 +55,7 @@ import io.tidemark.core.value.NamespaceKey;
 import io.tidemark.core.value.NamespaceName;
 import io.tidemark.core.value.NodeName;
 import io.tidemark.core.value.PeriodLabel;
+import io.tidemark.core.value.Precondition;
 import io.tidemark.core.value.RequestHash;
 import io.tidemark.core.value.TenantId;
 import io.tidemark.core.value.TimeWindow;
@@ -63,6 +63,7 @@ import io.tidemark.core.window.WindowOutcome;
 import io.tidemark.core.window.WindowOwner;
 import io.tidemark.core.window.WorkerClass;
 import io.tidemark.core.window.WorkerKey;
+import io.tidemark.layout.TimestampLayout;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -84,6 +85,7 @@ public final class RandomTraffic {
       List.of(new NodeName("n1"), new NodeName("n2"), new NodeName("n3"));
   private static final String SHOP = "https://shop.example/undo";
   private static final List<String> NAMES = List.of("orders", "tickets", "tickets-2", "default");
+  private static final NamespaceName EVENTS = new NamespaceName("events");
   private static final List<TenantId> TENANTS = List.of(TenantId.DEFAULT, new TenantId("acme"));
   private static final List<SequenceRule> SEQUENCES =
       List.of(
@@ -104,9 +106,13 @@ public final class RandomTraffic {
   private final Map<IncarnationNumber, Long> windowEnds = new HashMap<>();
   private final Map<NodeName, WorkerKey> workers = new HashMap<>();
   private final List<LineCommand.SealRange> ranges = new ArrayList<>();
+  private final Map<LineCommand.SealRange, List<Object>> holders = new HashMap<>();
 
   /** The number of calls made for each known compensation. */
   private final Map<CompensationKey, Integer> compensations = new TreeMap<>();
+
+  /** Where the leader's latest range of each counter begins. */
+  private final Map<NamespaceKey, LineCommand.LeaderSkip> leaderRanges = new HashMap<>();
 
   private List<Envelope> sent = List.of();
   private long clockMillis = BEGIN_MILLIS;
@@ -135,7 +141,11 @@ public final class RandomTraffic {
 
   public LogPosition nextPosition() {
     index += 1 + random.nextInt(2);
-    return new LogPosition(1 + index / 50, index);
+    return new LogPosition(term(), index);
+  }
+
+  private long term() {
+    return 1 + index / 50;
   }
 
   public Entry nextEntry() {
@@ -158,6 +168,16 @@ public final class RandomTraffic {
   }
 
   private void learn(Envelope envelope, Outcome outcome) {
+    if (envelope.command() instanceof LineCommand.ReserveTimestamps) {
+      return; // Its range has no record to seal.
+    }
+    if (envelope.command() instanceof LineCommand.ReserveRange command
+        && command.route() == LineCommand.Route.LEADER
+        && outcome instanceof LineOutcome.RangeReserved reserved) {
+      leaderRanges.put(
+          new NamespaceKey(envelope.tenant(), command.namespace()),
+          new LineCommand.LeaderSkip(reserved.range().first(), term()));
+    }
     switch (outcome) {
       case IncarnationOutcome.IncarnationRegistered(IncarnationNumber number, long epoch) ->
           current.put(envelope.proposer(), number);
@@ -169,8 +189,10 @@ public final class RandomTraffic {
               IdRange range,
               long generation,
               TimeWindow period,
-              _) ->
-          ranges.add(new LineCommand.SealRange(number, label, range.first(), range.valueAt(1)));
+              _) -> {
+        ranges.add(new LineCommand.SealRange(number, label, range.first(), range.valueAt(1)));
+        holders.put(ranges.getLast(), List.of(envelope.incarnation(), envelope.tenant()));
+      }
       case WindowOutcome.WindowExtended(TimeWindow window) ->
           windowEnds.put(envelope.incarnation(), window.endMillis());
       case WindowOutcome.WorkerClaimed(WorkerKey worker, TimeWindow window) ->
@@ -227,7 +249,10 @@ public final class RandomTraffic {
   private Command nextCommand(NodeName node, IncarnationNumber incarnation, TenantId tenant) {
     NamespaceName name = new NamespaceName(oneOf(NAMES));
     long windowEnd = clockMillis + random.nextInt(70_000);
-    return switch (random.nextInt(23)) {
+    return switch (random.nextInt(31)) {
+      case 27 -> TestCommands.createCounter(nextCounter(), random.nextInt(3));
+      case 28, 29 -> nextOfTimestamps(name, tenant);
+      case 23, 24, 25, 26 -> nextOfCounter(random.nextInt(4) == 0 ? name : nextCounter(), tenant);
       case 21, 22 -> nextOfRegister(name, tenant);
       case 20 -> new EventCommand.RecordBackup();
       case 18, 19 -> nextCompensation();
@@ -254,7 +279,7 @@ public final class RandomTraffic {
               workers.getOrDefault(node, new WorkerKey(tiny(), 0)), clockMillis);
       case 5, 6 -> TestCommands.putNamespace(name, nextRule(), nextPrecondition());
       case 7 -> new NamespaceCommand.DeleteNamespace(name, nextPrecondition());
-      case 8 -> ranges.isEmpty() ? new IncarnationCommand.ReportClock() : oneOf(ranges);
+      case 8, 30 -> nextSeal(incarnation, tenant);
       case 9 -> TestCommands.raiseHighWaterMark(name, PeriodLabel.NONE, random.nextInt(6_000));
       default -> nextReservation(name, tenant);
     };
@@ -267,6 +292,55 @@ public final class RandomTraffic {
         PeriodLabel.NONE,
         random.nextInt(3),
         1 + random.nextInt(50));
+  }
+
+  /** Prefers the proposer's own ranges, because no other can be sealed. */
+  private Command nextSeal(IncarnationNumber incarnation, TenantId tenant) {
+    List<LineCommand.SealRange> own =
+        ranges.stream()
+            .filter(range -> List.of(incarnation, tenant).equals(holders.get(range)))
+            .toList();
+    List<LineCommand.SealRange> choices = own.isEmpty() ? ranges : own;
+    return choices.isEmpty() ? new IncarnationCommand.ReportClock() : oneOf(choices);
+  }
+
+  /** Only increments create these, so the names have to change over time. */
+  private NamespaceName nextCounter() {
+    return new NamespaceName("visits-" + index / 300);
+  }
+
+  private Command nextOfTimestamps(NamespaceName other, TenantId tenant) {
+    NamespaceName name = random.nextInt(8) == 0 ? other : EVENTS;
+    Long generation = generations.get(new NamespaceKey(tenant, name));
+    long millis = clockMillis + random.nextInt(90_000) - 25_000;
+    return generation == null
+        ? TestCommands.putNamespace(EVENTS, NamespaceRule.of(Kind.TIMESTAMP), Precondition.none())
+        : new LineCommand.ReserveTimestamps(
+            name,
+            generation,
+            TimestampLayout.start(millis, random.nextLong()),
+            random.nextInt(9),
+            random.nextBoolean() ? LineCommand.ReserveTimestamps.NO_END : millis + 1_000);
+  }
+
+  private Command nextOfCounter(NamespaceName name, TenantId tenant) {
+    NamespaceKey key = new NamespaceKey(tenant, name);
+    long generation = generations.getOrDefault(key, 1L);
+    LineCommand.LeaderSkip held = leaderRanges.get(key);
+    if (held == null || random.nextInt(4) > 0) {
+      LineCommand.Route route = oneOf(List.of(LineCommand.Route.values()));
+      return TestCommands.increment(name, generation, 1 + random.nextInt(9), route);
+    }
+    return new LineCommand.SkipValues(
+        name,
+        generation,
+        "",
+        PeriodLabel.NONE,
+        TimeWindow.EMPTY,
+        held.from() + random.nextInt(5),
+        GapRecord.Cause.RAISED,
+        "",
+        held);
   }
 
   private Command nextOfRegister(NamespaceName name, TenantId tenant) {

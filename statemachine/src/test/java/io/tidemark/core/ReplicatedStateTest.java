@@ -12,6 +12,7 @@ import io.tidemark.core.command.RejectionReason;
 import io.tidemark.core.command.Reply;
 import io.tidemark.core.fault.BrokenInvariantException;
 import io.tidemark.core.incarnation.IncarnationCommand;
+import io.tidemark.core.line.LineCommand;
 import io.tidemark.core.line.LineOutcome;
 import io.tidemark.core.state.ClusterRecord;
 import io.tidemark.core.state.View;
@@ -27,7 +28,6 @@ import io.tidemark.core.window.WindowOutcome;
 import io.tidemark.core.window.WorkerClass;
 import io.tidemark.core.window.WorkerKey;
 import io.tidemark.store.MemoryStore;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -130,7 +130,7 @@ final class ReplicatedStateTest {
           try (MemoryStore store = new MemoryStore()) {
             RandomTraffic traffic = new RandomTraffic(any.seed());
             store.writeOnly(traffic::begin);
-            Map<List<Object>, List<IdRange>> ranges = new HashMap<>();
+            Map<List<Object>, Grant> lastGrants = new HashMap<>();
             Map<WorkerKey, Map<IncarnationNumber, TimeWindow>> workers = new HashMap<>();
             long time = 0;
             for (int i = 0; i < 150; i++) {
@@ -144,11 +144,11 @@ final class ReplicatedStateTest {
                 assertTrue(reply.replicatedTimeMillis() >= time, "replicated time went back");
                 time = reply.replicatedTimeMillis();
                 if (reply.outcome() instanceof LineOutcome.RangeReserved reserved) {
-                  Object tenant = entry.envelopes().get(e).tenant();
-                  addDisjoint(
-                      ranges.computeIfAbsent(
-                          List.of(tenant, reserved.namespaceNumber()), key -> new ArrayList<>()),
-                      reserved.range());
+                  Envelope envelope = entry.envelopes().get(e);
+                  lastGrants.merge(
+                      List.of(envelope.tenant(), reserved.namespaceNumber()),
+                      new Grant(envelope, reserved.range()),
+                      Grant::followedBy);
                 }
                 if (reply.outcome()
                     instanceof WindowOutcome.WorkerClaimed(WorkerKey worker, TimeWindow w)) {
@@ -173,11 +173,17 @@ final class ReplicatedStateTest {
         });
   }
 
-  private static void addDisjoint(List<IdRange> ranges, IdRange range) {
-    if (!ranges.isEmpty()) {
-      IdRange last = ranges.get(ranges.size() - 1);
-      assertTrue(range.first() >= last.end(), range + " after " + last);
+  private record Grant(Envelope envelope, IdRange range) {
+
+    /** Only the retry of a direct increment may get the same values. */
+    Grant followedBy(Grant next) {
+      boolean direct =
+          !(envelope.command() instanceof LineCommand.ReserveRange command)
+              || command.route() == LineCommand.Route.DIRECT;
+      assertTrue(
+          next.range.first() >= range.end() || (direct && next.equals(this)),
+          () -> next + " after " + this);
+      return next;
     }
-    ranges.add(range);
   }
 }

@@ -6,7 +6,8 @@ import io.tidemark.core.incarnation.IncarnationCommand;
 import io.tidemark.core.line.LineCommand;
 import io.tidemark.core.namespace.NamespaceCommand;
 import io.tidemark.core.namespace.NamespaceRule;
-import io.tidemark.core.namespace.Precondition;
+import io.tidemark.core.namespace.SequenceMode;
+import io.tidemark.core.namespace.SequenceRule;
 import io.tidemark.core.transaction.IssueScope;
 import io.tidemark.core.transaction.TransactionAttempts;
 import io.tidemark.core.transaction.TransactionCommand;
@@ -15,6 +16,7 @@ import io.tidemark.core.value.DocumentDetails;
 import io.tidemark.core.value.FeatureLevel;
 import io.tidemark.core.value.NamespaceName;
 import io.tidemark.core.value.PeriodLabel;
+import io.tidemark.core.value.Precondition;
 import io.tidemark.core.value.TimeWindow;
 import io.tidemark.core.window.WindowCommand;
 import io.tidemark.core.window.WindowOwner;
@@ -86,6 +88,20 @@ public final class TestCommands {
       boolean late) {
     return new LineCommand.ReserveRange(
         namespace, generation, label, countMin, countWanted, period, late, DocumentDetails.NONE);
+  }
+
+  /** Reserves exactly this many values of a namespace that never resets. */
+  public static LineCommand.ReserveRange increment(
+      NamespaceName namespace, long generation, long count, LineCommand.Route route) {
+    return new LineCommand.ReserveRange(
+        namespace, generation, PeriodLabel.NONE, count, count, TimeWindow.EMPTY, route);
+  }
+
+  /** Creates a counter that starts at 1, and reserves its first values. */
+  public static LineCommand.CreateCounter createCounter(NamespaceName namespace, long count) {
+    NamespaceRule rule = NamespaceRule.of(SequenceRule.DEFAULT.withMode(SequenceMode.MONOTONIC));
+    return new LineCommand.CreateCounter(
+        putNamespace(namespace, rule, new Precondition.AbsentSince(0)), count);
   }
 
   /** Raises the only mark of a namespace that never resets. */

@@ -10,13 +10,13 @@ import io.tidemark.core.line.LineOutcome;
 import io.tidemark.core.namespace.NamespaceOutcome;
 import io.tidemark.core.namespace.NamespaceRecord;
 import io.tidemark.core.namespace.NamespaceRule;
-import io.tidemark.core.namespace.Precondition;
 import io.tidemark.core.namespace.SequenceRule;
 import io.tidemark.core.value.IdRange;
 import io.tidemark.core.value.IncarnationNumber;
 import io.tidemark.core.value.NamespaceName;
 import io.tidemark.core.value.NodeName;
 import io.tidemark.core.value.PeriodLabel;
+import io.tidemark.core.value.Precondition;
 
 /** A process that proposes to a {@link TestCluster} and uses that cluster's clock. */
 public record TestProcess(TestCluster cluster, NodeName node, IncarnationNumber incarnation) {

@@ -26,6 +26,7 @@ import io.tidemark.core.access.TokenOutcome;
 import io.tidemark.core.command.Command;
 import io.tidemark.core.command.Outcome;
 import io.tidemark.core.command.ProposalId;
+import io.tidemark.core.value.Precondition;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -55,6 +56,22 @@ final class AccessSamples {
           new Lifetime(1_800_000_000_123L, "key:aaaaaaaaaaaaaaaa", 1_807_776_000_123L),
           1_800_003_600_000L,
           new ProposalId(-1_234_567_890_123L, Samples.INCARNATION));
+
+  static final ApiKeyRecord UNCONFIRMED_KEY_WITH_RATES =
+      new ApiKeyRecord(
+          KEY,
+          Samples.TENANT,
+          KEY_RECORD.terms(),
+          KEY_RECORD.secrets(),
+          KEY_RECORD.lifetime(),
+          KEY_RECORD.usedMillis(),
+          KEY_RECORD.lastChange(),
+          List.of(new ApiKeyRecord.Rate(new AccessKeyId("aaaaaaaaaaaaaaaa"), 500)),
+          true);
+
+  static final Command ROTATE_OWN_KEY = new AccessCommand.RotateKey(KEY, SECRET, 0, FORMER);
+
+  static final Command CONFIRM_SECRET = new AccessCommand.ConfirmSecret(KEY, SECRET);
 
   static final TenantRecord TENANT_RECORD =
       new TenantRecord(Samples.TENANT, LIMITS, 3, 1_800_000_000_456L, 20_833, 4_711);
@@ -112,7 +129,21 @@ final class AccessSamples {
 
   static final Command KEEP_LIMITS =
       new AccessCommand.PutTenant(
-          Samples.TENANT, LIMITS, new TenantLimits.Kept(true, false, false));
+          Samples.TENANT, LIMITS, new TenantLimits.Kept(true, false, false), Precondition.none());
+
+  static final List<Command> CONDITIONAL =
+      List.of(
+          new AccessCommand.PutTenant(
+              Samples.TENANT, LIMITS, TenantLimits.Kept.NONE, new Precondition.Absent()),
+          new AccessCommand.DeleteTenant(Samples.TENANT, new Precondition.AtGeneration(71)),
+          new TokenCommand.PutTokenIssuer(
+              ISSUER,
+              TRUSTED,
+              ISSUER_RECORD.keys(),
+              false,
+              false,
+              new Precondition.AtGeneration(72)),
+          new TokenCommand.DeleteTokenIssuer(ISSUER, new Precondition.Present()));
 
   private AccessSamples() {}
 

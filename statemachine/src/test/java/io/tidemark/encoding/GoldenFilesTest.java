@@ -32,7 +32,6 @@ import io.tidemark.core.namespace.Closing;
 import io.tidemark.core.namespace.Kind;
 import io.tidemark.core.namespace.NamespaceCommand;
 import io.tidemark.core.namespace.NamespaceRule;
-import io.tidemark.core.namespace.Precondition;
 import io.tidemark.core.namespace.SequenceMode;
 import io.tidemark.core.namespace.SequenceRule;
 import io.tidemark.core.state.IdempotencyCount;
@@ -42,6 +41,7 @@ import io.tidemark.core.transaction.TransactionCommand;
 import io.tidemark.core.value.IncarnationNumber;
 import io.tidemark.core.value.NamespaceKey;
 import io.tidemark.core.value.NodeName;
+import io.tidemark.core.value.Precondition;
 import io.tidemark.core.value.TenantId;
 import java.io.IOException;
 import java.nio.file.FileAlreadyExistsException;
@@ -119,6 +119,9 @@ final class GoldenFilesTest {
     EventSamples.commands().forEach(command -> commands.add(command.getClass()));
     CompensationSamples.commands().forEach(command -> commands.add(command.getClass()));
     TenantSamples.COMMANDS.forEach(command -> commands.add(command.getClass()));
+    commands.add(AccessSamples.CONFIRM_SECRET.getClass());
+    CounterSamples.COMMANDS.values().forEach(command -> commands.add(command.getClass()));
+    SeriesSamples.COMMANDS.values().forEach(command -> commands.add(command.getClass()));
     commands.add(LimitSamples.COMMAND.getClass());
     commands.add(TimeSamples.LIMIT.getClass());
     commands.add(TimeSamples.ACCEPT.getClass());
@@ -146,6 +149,7 @@ final class GoldenFilesTest {
                 IssuerSamples.OUTCOMES,
                 ArchiveSamples.OUTCOMES,
                 TenantSamples.OUTCOMES,
+                SeriesSamples.OUTCOMES,
                 List.of(new EventOutcome.Recorded(), LimitSamples.OUTCOME, TimeSamples.OUTCOME))
             .flatMap(List::stream)
             .map(Object::getClass)
@@ -265,6 +269,8 @@ final class GoldenFilesTest {
     addTransactions(goldens);
     addLeases(goldens);
     addLimits(goldens);
+    addCounters(goldens);
+    addSeries(goldens);
     addTenants(goldens);
     addRepairs(goldens);
     addClosings(goldens);
@@ -346,6 +352,17 @@ final class GoldenFilesTest {
     goldens.add(entry("entry-access-remove-claims", 10, AccessSamples.REMOVE_CLAIMS));
     goldens.add(entry("entry-access-keep-subjects", 13, AccessSamples.KEEP_SUBJECTS));
     goldens.add(entry("entry-access-keep-limits", 13, AccessSamples.KEEP_LIMITS));
+    for (Command command : AccessSamples.CONDITIONAL) {
+      goldens.add(entry("entry-access-conditional-" + nameOf(command), 14, command));
+    }
+    goldens.add(entry("entry-access-rotate-own-key", 14, AccessSamples.ROTATE_OWN_KEY));
+    goldens.add(entry("entry-access-confirmsecret", 14, AccessSamples.CONFIRM_SECRET));
+    goldens.add(
+        cbor(
+            "record-keys-unconfirmed-with-rates",
+            AccessSamples.UNCONFIRMED_KEY_WITH_RATES,
+            AccessEncoding.KEYS.encode(AccessSamples.UNCONFIRMED_KEY_WITH_RATES),
+            AccessEncoding.KEYS::decode));
     goldens.add(
         entry(
             "entry-put-absent-since",
@@ -541,6 +558,7 @@ final class GoldenFilesTest {
     goldens.add(entry("entry-limits-second-spellings", 13, LimitSamples.ALLOW_SPELLINGS));
     goldens.add(entry("entry-put-spelling", 13, LimitSamples.PUT_SPELLING));
     goldens.add(extended(LimitSamples.SPELLED));
+    goldens.add(extended(LimitSamples.CREATED_LATE));
     addRow(goldens, LimitEncoding.SPELLINGS, OneRow.KEY, new SecondSpellings());
     addRow(goldens, LimitEncoding.LIMITS, OneRow.KEY, LimitSamples.LIMITS);
     addRow(goldens, CompensationEncoding.SWEEP, OneRow.KEY, LimitSamples.SWEEP_CURSOR);
@@ -555,6 +573,28 @@ final class GoldenFilesTest {
     Entry leading = TimeSamples.LEADING;
     goldens.add(
         cbor("entry-with-lead", leading, EntryEncoding.encode(leading), EntryEncoding::decode));
+  }
+
+  private static void addCounters(List<Golden<?>> goldens) throws IOException {
+    for (Map.Entry<String, Command> sample : CounterSamples.COMMANDS.entrySet()) {
+      goldens.add(entry("entry-counter-" + sample.getKey(), 14, sample.getValue()));
+    }
+    goldens.add(
+        replies(
+            "reply-held-by-leader",
+            List.of(Outcome.Rejected.of(RejectionReason.HELD_BY_LEADER, "no"))));
+    goldens.add(variant(TableEncoding.LINES, "with-a-last-range", CounterSamples.LINE));
+    goldens.add(
+        variant(TableEncoding.NAMESPACES, "with-cosmetic-changes", CounterSamples.DESCRIBED));
+  }
+
+  private static void addSeries(List<Golden<?>> goldens) throws IOException {
+    for (Map.Entry<String, Command> sample : SeriesSamples.COMMANDS.entrySet()) {
+      goldens.add(entry("entry-series-" + sample.getKey(), 14, sample.getValue()));
+    }
+    goldens.add(replies("reply-series", SeriesSamples.OUTCOMES));
+    addRow(goldens, SeriesEncoding.UNPRINTED, SeriesSamples.KEY, SeriesSamples.RECORD);
+    goldens.add(variant(SeriesEncoding.UNPRINTED, "deleted", SeriesSamples.DELETED));
   }
 
   private static void addIssuers(List<Golden<?>> goldens) throws IOException {

@@ -8,10 +8,10 @@ import io.tidemark.core.limit.LimitOutcome;
 import io.tidemark.core.namespace.NamespaceCommand;
 import io.tidemark.core.namespace.NamespaceRecord;
 import io.tidemark.core.namespace.NamespaceRule;
-import io.tidemark.core.namespace.Precondition;
 import io.tidemark.core.namespace.SequenceRule;
 import io.tidemark.core.state.HistoryLimits;
 import io.tidemark.core.value.NamespaceKey;
+import io.tidemark.core.value.Precondition;
 import io.tidemark.core.value.TenantId;
 import java.util.List;
 
@@ -41,7 +41,17 @@ final class LimitSamples {
               11,
               4,
               NamespaceRule.of(SequenceRule.DEFAULT),
-              new NamespaceRecord.PastUse(true, 0, false, List.of(), "Orders")));
+              new NamespaceRecord.PastUse(true, 0, false, List.of(), "Orders", false)));
+  static final RegisterSamples.Extended<NamespaceRecord> CREATED_LATE =
+      new RegisterSamples.Extended<>(
+          "created-late",
+          TableEncoding.NAMESPACES,
+          NamespaceRecord.of(
+              new NamespaceKey(Samples.TENANT, Samples.ORDERS),
+              11,
+              4,
+              NamespaceRule.of(SequenceRule.DEFAULT),
+              new NamespaceRecord.PastUse(true, 0, false, List.of(), "", true)));
 
   private LimitSamples() {}
 }

@@ -15,9 +15,11 @@ import io.tidemark.core.document.RefRecord;
 import io.tidemark.core.document.RegisterEntry;
 import io.tidemark.core.line.ForeignValue;
 import io.tidemark.core.line.GapRecord;
+import io.tidemark.core.line.LastRange;
 import io.tidemark.core.line.LineCommand;
 import io.tidemark.core.line.LineOutcome;
 import io.tidemark.core.line.LineRecord;
+import io.tidemark.core.line.PendingSummary;
 import io.tidemark.core.line.RangeKey;
 import io.tidemark.core.line.ReservedRecord;
 import io.tidemark.core.line.SeriesKey;
@@ -31,13 +33,13 @@ import io.tidemark.core.namespace.NamespaceRecord;
 import io.tidemark.core.namespace.NamespaceRecord.PastUse;
 import io.tidemark.core.namespace.NamespaceRule;
 import io.tidemark.core.namespace.Numbering;
-import io.tidemark.core.namespace.Precondition;
 import io.tidemark.core.namespace.RefHold;
 import io.tidemark.core.namespace.ReservedCapacityRecord;
 import io.tidemark.core.namespace.RestoreHistory;
 import io.tidemark.core.namespace.ResumeRecord;
 import io.tidemark.core.namespace.SequenceMode;
 import io.tidemark.core.namespace.SequenceRule;
+import io.tidemark.core.namespace.SeriesCounter;
 import io.tidemark.core.register.ImportRow;
 import io.tidemark.core.register.Position;
 import io.tidemark.core.register.RegisterCommand;
@@ -59,6 +61,7 @@ import io.tidemark.core.value.DocumentId;
 import io.tidemark.core.value.IdRange;
 import io.tidemark.core.value.NamespaceKey;
 import io.tidemark.core.value.PeriodLabel;
+import io.tidemark.core.value.Precondition;
 import io.tidemark.core.value.RequestHash;
 import io.tidemark.core.value.TimeWindow;
 import io.tidemark.period.Reset;
@@ -88,7 +91,7 @@ final class RegisterSamples {
               SequenceRule.DEFAULT
                   .withMode(SequenceMode.GAPLESS)
                   .withTemplate("{series}/{date:yyyy}/{seq:4+}", Reset.YEARLY, "UTC")
-                  .withNumbering(new Numbering(864_000_000, true, false)))
+                  .withNumbering(new Numbering(864_000_000, true, SeriesCounter.SEPARATE)))
           .withRetention(315_360_000_000L);
 
   private static final DocumentId CORRECTED = new DocumentId(Samples.ORDERS, "INV-2026-0031");
@@ -129,7 +132,8 @@ final class RegisterSamples {
               false,
               ProposalId.NONE,
               1_800_000_000_000L,
-              new FormerRetention(630_720_000_000L, 1_800_604_800_000L)));
+              new FormerRetention(630_720_000_000L, 1_800_604_800_000L),
+              0));
 
   private RegisterSamples() {}
 
@@ -182,7 +186,8 @@ final class RegisterSamples {
         SequenceRule.DEFAULT
             .withMode(SequenceMode.GAPLESS)
             .withTemplate("{series}/{seq:4+}", Reset.NONE, "Asia/Kolkata")
-            .withNumbering(new Numbering(0, false, false, List.of("MH", "KA"), 16));
+            .withNumbering(
+                new Numbering(0, false, SeriesCounter.SEPARATE, List.of("MH", "KA"), 16));
     return Map.of(
         "import-update",
         new RegisterCommand.Import(Samples.ORDERS, 4, rows, true, IssueScope.ALL, false),
@@ -322,7 +327,16 @@ final class RegisterSamples {
             "with-last-day",
             TableEncoding.LINES,
             new LineRecord(
-                350, 3, 1, 8, Samples.INCARNATION, PERIOD, "2027-01-15", UseSamples.NONE)),
+                350,
+                3,
+                1,
+                8,
+                Samples.INCARNATION,
+                PERIOD,
+                "2027-01-15",
+                UseSamples.NONE,
+                LastRange.NONE,
+                PendingSummary.NONE)),
         new Extended<>(
             "with-samples",
             TableEncoding.LINES,
@@ -337,7 +351,9 @@ final class RegisterSamples {
                 new UseSamples(
                     new UseSamples.Sample(1_800_000_000_001L, 12),
                     new UseSamples.Sample(1_800_000_300_002L, 200),
-                    1_800_000_400_003L))),
+                    1_800_000_400_003L),
+                LastRange.NONE,
+                PendingSummary.NONE)),
         new Extended<>(
             "cancelled",
             IdempotencyEncoding.REFS,

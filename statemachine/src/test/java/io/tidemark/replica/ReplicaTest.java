@@ -336,7 +336,10 @@ class ReplicaTest {
     return new LogPosition(1, ++index);
   }
 
+  /** Also waits for the writer to clean up, because it begins no other snapshot until then. */
   private void awaitSnapshot(long expected) {
-    await().atMost(TestCluster.PATIENCE).until(() -> listener.snapshots().contains(expected));
+    await()
+        .atMost(TestCluster.PATIENCE)
+        .until(() -> listener.snapshots().contains(expected) && replica.snapshotProgress() < 0);
   }
 }

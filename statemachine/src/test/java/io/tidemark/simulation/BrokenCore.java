@@ -427,7 +427,7 @@ final class BrokenCore {
         namespace.changedMillis());
   }
 
-  private static @Nullable LineKey lineOf(
+  static @Nullable LineKey lineOf(
       Tables tables, Envelope envelope, LineCommand.ReserveRange reserve) {
     NamespaceRecord namespace =
         tables

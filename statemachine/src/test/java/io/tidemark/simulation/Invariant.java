@@ -21,6 +21,12 @@ enum Invariant {
   SEAL_TELLS_THE_TRUTH,
   /** In monotonic mode, a value requested after another was received is larger. */
   MONOTONIC_IN_ORDER,
+
+  /**
+   * An unprinted series grants exactly its next values, also after its deletion. Only a seed, a
+   * raise or a restore skips any, and only a retry gets the same ones.
+   */
+  SERIES_DENSE,
   /** An incarnation number is assigned to only one process. */
   INCARNATION_GIVEN_ONCE,
   /** Nothing is granted to a node's superseded incarnations, or to an issuer without a lease. */

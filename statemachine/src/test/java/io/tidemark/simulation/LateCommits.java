@@ -6,7 +6,6 @@ import io.tidemark.core.command.Outcome;
 import io.tidemark.core.command.RejectionReason;
 import io.tidemark.core.command.Reply;
 import io.tidemark.core.namespace.NamespaceRule;
-import io.tidemark.core.namespace.Precondition;
 import io.tidemark.core.namespace.SequenceMode;
 import io.tidemark.core.namespace.SequenceRule;
 import io.tidemark.core.transaction.TransactionCommand;
@@ -16,6 +15,7 @@ import io.tidemark.core.transaction.TransactionOutcome;
 import io.tidemark.core.value.DocumentDetails;
 import io.tidemark.core.value.FeatureLevel;
 import io.tidemark.core.value.NamespaceName;
+import io.tidemark.core.value.Precondition;
 import io.tidemark.period.Reset;
 import java.util.List;
 

@@ -5,6 +5,7 @@ import io.tidemark.core.StableClusterFields;
 import io.tidemark.core.access.AccessOutcome;
 import io.tidemark.core.command.Envelope;
 import io.tidemark.core.command.Outcome;
+import io.tidemark.core.command.ProposalId;
 import io.tidemark.core.command.Reply;
 import io.tidemark.core.compensation.CompensationOutcome;
 import io.tidemark.core.document.IdempotentOutcome;
@@ -20,6 +21,7 @@ import io.tidemark.core.line.LineRecord;
 import io.tidemark.core.namespace.NamespaceOutcome;
 import io.tidemark.core.namespace.NamespaceRecord;
 import io.tidemark.core.namespace.SequenceRule;
+import io.tidemark.core.series.SeriesOutcome;
 import io.tidemark.core.state.ClusterRecord;
 import io.tidemark.core.state.EventHead;
 import io.tidemark.core.transaction.TransactionOutcome;
@@ -58,6 +60,7 @@ final class Ledger {
   private final IssuerLedger issuers;
   private final DocumentLedger documents;
   private final RegisterLedger register;
+  private final SeriesLedger series;
   private final AttemptLedger attempts = new AttemptLedger();
   private final LeaseLedger leases = new LeaseLedger();
   private final UsageLedger usage = new UsageLedger();
@@ -85,6 +88,7 @@ final class Ledger {
     this.issuers = new IssuerLedger(scenario, coverage, scheduler);
     this.documents = new DocumentLedger(coverage, lines);
     this.register = new RegisterLedger(coverage);
+    this.series = new SeriesLedger(coverage);
     this.compensations = new CompensationLedger(coverage);
     this.times =
         new TimeLedger(coverage, scenario.mutant() != Mutant.SUPERSEDED_NOT_FENCED_NOR_WATCHED);
@@ -95,6 +99,7 @@ final class Ledger {
     times.beginAt(LostCluster.TIME_MILLIS);
     events.beginAt(EventHead.of(rows));
     register.restoredFrom(old);
+    series.restoredFrom(old);
     usage.applied(List.of(), rows);
   }
 
@@ -247,6 +252,7 @@ final class Ledger {
     times.passed(envelope, reply);
     LateCommits.check(envelope.command(), reply, after.cluster().featureLevel(), coverage);
     DateEnds.check(envelope.command(), reply);
+    series.decided(envelope, reply.outcome());
     if (register.decided(envelope.command(), reply)) {
       return;
     }
@@ -272,6 +278,7 @@ final class Ledger {
       case EventOutcome.Recorded ignored -> {}
       case AccessOutcome changed -> access.decided(envelope, reply, changed);
       case IdempotentOutcome idempotent -> documents.decided(envelope, idempotent);
+      case SeriesOutcome granted -> checkProposer(envelope, granted);
       case LeaseOutcome lease -> leases.decided(envelope, reply, lease);
       case TransactionOutcome.TransactionStored stored -> {
         attempts.decided(envelope.command(), stored);
@@ -287,7 +294,7 @@ final class Ledger {
       case CompensationOutcome ignored -> {}
       case LineOutcome.RangeReserved reserved -> {
         checkProposer(envelope, reserved);
-        lines.reserved(lineOf(envelope, reserved), reserved.range(), envelope.incarnation());
+        checkRange(envelope, reserved);
         if (!reserved.label().equals(PeriodLabel.NONE)) {
           checkPeriod(envelope, reserved, reply.replicatedTimeMillis(), after);
         }
@@ -352,6 +359,21 @@ final class Ledger {
       issuers.checkLeased(envelope, granted);
     } else {
       times.checkCurrent(envelope, granted);
+    }
+  }
+
+  private void checkRange(Envelope envelope, LineOutcome.RangeReserved reserved) {
+    LineKey line = lineOf(envelope, reserved);
+    boolean creates = envelope.command() instanceof LineCommand.CreateCounter;
+    boolean direct =
+        envelope.command() instanceof LineCommand.ReserveRange command
+            && command.route() == LineCommand.Route.DIRECT;
+    if (!creates && !direct) {
+      lines.reserved(line, reserved.range(), envelope.incarnation());
+    } else if (lines.incremented(line, reserved.range(), ProposalId.of(envelope))) {
+      coverage.saw(Happening.INCREMENT_REPEATED);
+    } else if (creates) {
+      coverage.saw(Happening.COUNTER_CREATED);
     }
   }
 

@@ -1,5 +1,6 @@
 package io.tidemark.simulation;
 
+import io.tidemark.core.command.ProposalId;
 import io.tidemark.core.line.LineCommand;
 import io.tidemark.core.line.LineKey;
 import io.tidemark.core.line.LineRecord;
@@ -13,6 +14,7 @@ import java.util.BitSet;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /** Checks number lines: what was reserved, sealed, raised, issued and received. */
 final class LineLedger {
@@ -29,9 +31,12 @@ final class LineLedger {
     }
   }
 
+  private record Increment(ProposalId proposal, IdRange range) {}
+
   private static final class Line {
     private final TreeMap<Long, Reserved> reserved = new TreeMap<>();
     private long mark;
+    private @Nullable Increment lastIncrement;
     private long receivedMax = -1;
     private TimeWindow period = TimeWindow.EMPTY;
   }
@@ -49,6 +54,20 @@ final class LineLedger {
     rise(key, line, range.first());
     rise(key, line, range.end());
     line.reserved.put(range.first(), new Reserved(range, holder));
+  }
+
+  /**
+   * Records a direct increment. Returns whether it repeats the line's last one, which is the only
+   * way to get the same values twice.
+   */
+  boolean incremented(LineKey key, IdRange range, ProposalId proposal) {
+    Increment increment = new Increment(proposal, range);
+    if (increment.equals(line(key).lastIncrement)) {
+      return true;
+    }
+    reserved(key, range, proposal.incarnation());
+    line(key).lastIncrement = increment;
+    return false;
   }
 
   /**

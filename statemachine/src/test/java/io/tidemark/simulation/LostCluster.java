@@ -14,6 +14,8 @@ import io.tidemark.core.namespace.RestoreHistory;
 import io.tidemark.core.restore.Restoration;
 import io.tidemark.core.restore.Restoration.Cutoff;
 import io.tidemark.core.restore.Restoration.NamespaceBounds;
+import io.tidemark.core.series.SeriesOutcome;
+import io.tidemark.core.series.TestSeries;
 import io.tidemark.core.value.ClusterSecret;
 import io.tidemark.core.value.IncarnationNumber;
 import io.tidemark.core.value.LogPosition;
@@ -43,6 +45,8 @@ final class LostCluster {
   private final SimulatedStore backup;
   private final List<Issued> backedUp;
   private final List<Issued> lost;
+  private final List<String> backedUpSeries = new ArrayList<>();
+  private final int seriesBound;
   private IncarnationNumber incarnation = IncarnationNumber.NONE;
   private long index;
 
@@ -67,6 +71,12 @@ final class LostCluster {
       }
     }
     backedUp = number(known, 1, chance.between(0, 4), chance);
+    for (int takes = chance.between(0, 3); takes > 0; takes--) {
+      backedUpSeries.add(chance.oneOf(SeriesWorkload.NAMES));
+      apply(SeriesWorkload.create());
+      granted(SeriesOutcome.Taken.class, TestSeries.take(backedUpSeries.getLast()));
+    }
+    seriesBound = chance.between(1, 4);
     backup = store.copy();
     gapless.forEach(namespace -> apply(namespace.create()));
     lost = number(gapless, 5, chance.between(1, 6), chance);
@@ -87,6 +97,16 @@ final class LostCluster {
     return lost.stream().filter(each -> each.namespace() == RegisterNamespace.CREDITS).count();
   }
 
+  /** The unprinted series in the backup, each once for every value that it has issued. */
+  List<String> backedUpSeries() {
+    return backedUpSeries;
+  }
+
+  /** How many values the restore skips in each unprinted series. */
+  int seriesBound() {
+    return seriesBound;
+  }
+
   /** Restores the backup. The namespaces of other workloads were never used, so they skip none. */
   SimulatedStore restored(Mutant mutant) {
     long skipped = mutant == Mutant.RESTORE_SKIPS_TOO_FEW ? Math.max(0, bound() - 1) : bound();
@@ -98,7 +118,11 @@ final class LostCluster {
             new Cutoff(TIME_MILLIS, 0),
             null,
             new NamespaceBounds(
-                List.of(new RestoreHistory.Bound(pattern(RegisterNamespace.CREDITS), skipped)),
+                List.of(
+                    new RestoreHistory.Bound(pattern(RegisterNamespace.CREDITS), skipped),
+                    new RestoreHistory.Bound(
+                        NamespacePattern.parse(TestSeries.CHATS.value()).orElseThrow(),
+                        seriesBound)),
                 List.of(pattern(RegisterNamespace.BILLS)),
                 List.of(NamespacePattern.ALL),
                 0));

@@ -75,7 +75,8 @@ enum Mutant {
       BrokenCore.SKIPS_ROLLBACK,
       Invariant.REFUSAL_LEAVES_NOTHING,
       Invariant.EVERY_VALUE_ACCOUNTED_FOR,
-      Invariant.DOCUMENT_HAS_ONE_NUMBER),
+      Invariant.DOCUMENT_HAS_ONE_NUMBER,
+      Invariant.SERIES_DENSE),
   /** See {@link BrokenCore#DELETES_IDEMPOTENCY_RECORDS_EARLY}. */
   ANSWER_FORGOTTEN_EARLY(
       BrokenCore.DELETES_IDEMPOTENCY_RECORDS_EARLY, Invariant.REQUEST_ANSWERED_ALIKE),
@@ -125,6 +126,14 @@ enum Mutant {
   COMMITTED_UNDONE(BrokenCompensations.COMPENSATES_COMMITTED, Invariant.COMPENSATION_IN_TURN),
   /** Monotonic values come from a range that was reserved before the request arrived. */
   MONOTONIC_PREFETCHED(Invariant.MONOTONIC_IN_ORDER),
+  /** See {@link BrokenCounters#IGNORES_NONCES}. */
+  RETRY_GETS_ANOTHERS_RANGE(BrokenCounters.IGNORES_NONCES, Invariant.RANGES_DISJOINT),
+
+  /** See {@link BrokenSeries#FORGETS_DELETED}. */
+  DELETED_SERIES_FORGOTTEN(BrokenSeries.FORGETS_DELETED, Invariant.SERIES_DENSE),
+
+  /** See {@link BrokenSeries#IGNORES_RESTORES}. */
+  RESTORED_SERIES_NOT_RAISED(BrokenSeries.IGNORES_RESTORES, Invariant.SERIES_DENSE),
   /** A restarted process keeps using the ranges of its predecessor. */
   BUFFER_KEPT_OVER_RESTART(Invariant.VALUE_INSIDE_OWN_RANGE),
   /** The exclusive end of a range is treated as its last value. */

@@ -8,12 +8,13 @@ import io.tidemark.core.line.LineCommand;
 import io.tidemark.core.namespace.Kind;
 import io.tidemark.core.namespace.NamespaceRule;
 import io.tidemark.core.namespace.Numbering;
-import io.tidemark.core.namespace.Precondition;
 import io.tidemark.core.namespace.SequenceMode;
 import io.tidemark.core.namespace.SequenceRule;
+import io.tidemark.core.namespace.SeriesCounter;
 import io.tidemark.core.value.DocumentDetails;
 import io.tidemark.core.value.NamespaceName;
 import io.tidemark.core.value.PeriodLabel;
+import io.tidemark.core.value.Precondition;
 import io.tidemark.core.value.TimeWindow;
 import io.tidemark.period.Reset;
 import java.time.Instant;
@@ -69,12 +70,12 @@ enum RegisterNamespace {
           NamespaceRule.of(
               gapless
                   .withTemplate("{series}/{date:yyyy}/{seq:6}", Reset.YEARLY, "UTC")
-                  .withNumbering(new Numbering(0, true, false)));
+                  .withNumbering(new Numbering(0, true, SeriesCounter.SEPARATE)));
       case CREDITS ->
           NamespaceRule.of(
               gapless
                   .withTemplate("C/{series}/{date:yyyy}/{seq:6}", Reset.YEARLY, "UTC")
-                  .withNumbering(new Numbering(0, false, true)));
+                  .withNumbering(new Numbering(0, false, SeriesCounter.SHARED)));
       case VISITS -> NamespaceRule.of(SequenceRule.DEFAULT.withMode(SequenceMode.MONOTONIC));
       case PAYMENTS -> NamespaceRule.of(Kind.UUID7);
     };

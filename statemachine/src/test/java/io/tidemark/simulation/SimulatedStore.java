@@ -2,6 +2,9 @@ package io.tidemark.simulation;
 
 import io.tidemark.core.line.LineKey;
 import io.tidemark.core.line.LineRecord;
+import io.tidemark.core.line.PendingSummary;
+import io.tidemark.core.line.ReservedKey;
+import io.tidemark.core.line.ReservedRecord;
 import io.tidemark.core.state.AgeRecord;
 import io.tidemark.core.state.ClusterRecord;
 import io.tidemark.core.state.Store;
@@ -99,14 +102,21 @@ final class SimulatedStore implements Store, Tables {
 
   /**
    * Returns the lines for which a lost mark is detectable: those that never reset, and those with
-   * stored ranges. A closed period has nothing but its mark.
+   * stored ranges. A closed period has nothing but its mark. While a counter holds part of a
+   * summary, only the real store's check of absent rows would prevent a wrong event.
    */
   List<LineKey> linesThatShowALoss() {
     return rowsOf(LineRecord.TABLE).rows.entrySet().stream()
         .filter(line ->
             line.getKey().label().equals(PeriodLabel.NONE) || line.getValue().rangesKept() > 0)
+        .filter(line -> !holdsPartOfASummary(line.getKey(), line.getValue().summary()))
         .map(Map.Entry::getKey)
         .toList();
+  }
+
+  private boolean holdsPartOfASummary(LineKey line, PendingSummary pending) {
+    return pending.count() > 0
+        && table(ReservedRecord.TABLE).get(new ReservedKey(pending.minute(), line, "")) != null;
   }
 
   /** The lines of a namespace of the default tenant, in the order of their labels. */

@@ -9,7 +9,6 @@ import io.tidemark.core.namespace.Kind;
 import io.tidemark.core.namespace.NamespaceCommand;
 import io.tidemark.core.namespace.NamespaceRecord;
 import io.tidemark.core.namespace.NamespaceRule;
-import io.tidemark.core.namespace.Precondition;
 import io.tidemark.core.namespace.SequenceMode;
 import io.tidemark.core.namespace.SequenceRule;
 import io.tidemark.core.namespace.SequenceRule.RangeSize;
@@ -17,6 +16,7 @@ import io.tidemark.core.value.FeatureLevel;
 import io.tidemark.core.value.IncarnationNumber;
 import io.tidemark.core.value.NamespaceName;
 import io.tidemark.core.value.PeriodLabel;
+import io.tidemark.core.value.Precondition;
 import io.tidemark.core.value.TenantId;
 import io.tidemark.core.window.WindowCommand;
 import io.tidemark.core.window.WindowOwner;
@@ -56,6 +56,7 @@ final class Workload {
   private final DocumentWorkload documentWorkload;
   private final CompensationWorkload compensationWorkload;
   private final RegisterWorkload registerWorkload;
+  private final SeriesWorkload seriesWorkload;
   private boolean quiet;
 
   Workload(World world) {
@@ -65,6 +66,7 @@ final class Workload {
     this.compensationWorkload = new CompensationWorkload(chance);
     this.documentWorkload = new DocumentWorkload(chance, compensationWorkload);
     this.registerWorkload = new RegisterWorkload(chance, world.books);
+    this.seriesWorkload = new SeriesWorkload(chance);
   }
 
   /** The only line of a namespace without periods. */
@@ -150,6 +152,9 @@ final class Workload {
         }
         if (!quiet && world.scenario.register() && chance.percent(70)) {
           registerWorkload.operate(process);
+        }
+        if (!quiet && chance.percent(15)) {
+          seriesWorkload.operate(process);
         }
       }
     }

@@ -2,12 +2,15 @@ package io.tidemark.store;
 
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.tidemark.core.ReplicatedState;
 import io.tidemark.core.event.EventRecord;
+import io.tidemark.core.line.LineRecord;
+import io.tidemark.core.state.IdempotencyIndex;
 import io.tidemark.core.state.OneRow;
 import io.tidemark.core.state.ReadableTable;
 import io.tidemark.core.state.Store;
@@ -103,6 +106,28 @@ final class HybridStoreTest extends StoreConformance {
     assertEquals(expected.get(from), table.get(from));
     assertEquals(expected.size(), table.rows());
     return true;
+  }
+
+  /** Release 1.4.0 reports the ended deadlines under the table's name, and a difference halts. */
+  @Test
+  void theTwoPartsOfTheDeadlinesAreComparedSeparately() {
+    TransactionKey transaction = deadline(new Random(1)).transaction();
+    try (HybridStore store = newCluster()) {
+      store.writeOnly(tables -> {
+        Table<TransactionDeadline, OneRow> table = tables.table(TransactionDeadline.TABLE);
+        table.put(new TransactionDeadline(true, 1, transaction), OneRow.KEY);
+        table.put(new TransactionDeadline(false, 2, transaction), OneRow.KEY);
+        table.put(new TransactionDeadline(false, 3, transaction), OneRow.KEY);
+        tables.table(LineRecord.TABLE).put(line("a", 1, ""), mark(7));
+      });
+
+      Map<String, TableTotals> totals = store.comparableTotals();
+      assertEquals(
+          store.historyTotals().of(TransactionDeadline.TABLE), totals.get("transaction_ends"));
+      assertEquals(2, totals.get("open_transaction_ends").rows());
+      assertEquals(1, totals.get(LineRecord.TABLE.name()).rows());
+      assertFalse(totals.containsKey(IdempotencyIndex.REQUESTS.name()));
+    }
   }
 
   /** This table is split between LMDB and RocksDB. */

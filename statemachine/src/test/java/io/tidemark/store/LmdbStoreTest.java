@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.tidemark.core.line.LineKey;
 import io.tidemark.core.line.LineRecord;
+import io.tidemark.core.line.RangeRecord;
 import io.tidemark.core.state.Store;
 import io.tidemark.core.state.Table;
 import io.tidemark.core.state.Tables;
@@ -26,6 +27,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CancellationException;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -182,6 +184,51 @@ final class LmdbStoreTest extends StoreConformance {
       }
       assertEquals(Optional.of(mark(987_654_321)), stored(store, line("a", 1, "")));
     }
+  }
+
+  /** Its checksum is right, but a line that went back would repeat its numbers. */
+  @Test
+  void anOutdatedRowFailsEveryRead() throws IOException {
+    Path file = directory.resolve("outdated/data.mdb");
+    LineKey line = line("a", 1, "");
+    try (LmdbStore store = LmdbStore.openEmpty(file.getParent(), MAP_BYTES, Schema.CURRENT);
+        FileChannel channel =
+            FileChannel.open(file, StandardOpenOption.READ, StandardOpenOption.WRITE)) {
+      List<Long> places = new ArrayList<>();
+      for (long value : new long[] {987_654_321, 987_654_322}) {
+        store.writeOnly(tables -> tables.table(LineRecord.TABLE).put(line, mark(value)));
+        places.add(offsets(channel, TableEncoding.LINES.encode(mark(value))).getFirst());
+      }
+      int length = TableEncoding.LINES.encode(mark(987_654_321)).length + Integer.BYTES;
+      byte[] old = new LmdbPages(file).bytes(places.getFirst().intValue(), length);
+      channel.write(ByteBuffer.wrap(old), places.getLast());
+
+      assertThrows(StoreFailedException.class, () -> stored(store, line));
+      assertThrows(StoreFailedException.class, () -> store.read(view -> firstFrom(view, line)));
+      assertThrows(StoreFailedException.class, () -> rowsAddedBy(store, table -> table.get(line)));
+      assertThrows(
+          StoreFailedException.class, () -> rowsAddedBy(store, table -> table.put(line, mark(1))));
+
+      // A snapshot can fall so far behind the writer that only the table's totals are left.
+      assertThrows(
+          StoreFailedException.class,
+          () ->
+              store.read(view -> {
+                CompletableFuture.runAsync(() -> changeOtherRows(store)).join();
+                assertEquals(mark(987_654_321), view.table(LineRecord.TABLE).get(line));
+                view.table(LineRecord.TABLE).scanAll((_, _) -> true);
+                return true;
+              }));
+    }
+  }
+
+  private static void changeOtherRows(LmdbStore store) {
+    store.writeTables(tables -> {
+      for (int i = 0; i <= RowChecksums.RECENT_MAX; i++) {
+        tables.rows(RangeRecord.TABLE).put(new byte[] {1}, new byte[] {(byte) i});
+      }
+      return true;
+    });
   }
 
   /** A line that seems absent would start again, and repeat its numbers. */

@@ -29,10 +29,11 @@ import io.tidemark.core.lease.LeaseOutcome;
 import io.tidemark.core.lease.PoolRecord;
 import io.tidemark.core.limit.LimitCommand;
 import io.tidemark.core.namespace.NamespaceRule;
-import io.tidemark.core.namespace.Precondition;
 import io.tidemark.core.namespace.SequenceMode;
 import io.tidemark.core.namespace.SequenceRule;
 import io.tidemark.core.register.RegisterOutcome;
+import io.tidemark.core.series.SeriesCommand;
+import io.tidemark.core.series.TestSeries;
 import io.tidemark.core.state.BatchTables;
 import io.tidemark.core.state.Tables;
 import io.tidemark.core.state.View;
@@ -48,6 +49,7 @@ import io.tidemark.core.value.LogPosition;
 import io.tidemark.core.value.NamespaceName;
 import io.tidemark.core.value.NodeName;
 import io.tidemark.core.value.PeriodLabel;
+import io.tidemark.core.value.Precondition;
 import io.tidemark.core.value.TenantId;
 import io.tidemark.core.value.TimeWindow;
 import io.tidemark.crypto.DataKey;
@@ -200,10 +202,14 @@ final class StoresAgreeTest {
 
   private static List<Reply> applyToBoth(
       HybridStore one, HybridStore other, LogPosition position, Entry entry) {
+    boolean sameTerm = one.read(View::cluster).applied().term() == position.term();
     List<Reply> tried = one.read(view -> Trial.apply(view, entry));
     assertEquals(tried, other.read(view -> Trial.apply(view, entry)));
     List<Reply> replies = one.write(tables -> ReplicatedState.apply(tables, position, entry));
-    assertEquals(replies, tried);
+    // A trial runs in the applied term, and the leader's range depends on the term.
+    if (sameTerm) {
+      assertEquals(replies, tried);
+    }
     assertEquals(replies, other.write(tables -> ReplicatedState.apply(tables, position, entry)));
     assertEquals(one.historyTotals(), other.historyTotals());
     return replies;
@@ -272,6 +278,10 @@ final class StoresAgreeTest {
                     withCommand(sender, new LimitCommand.SetLimits(1_000, 1_000, 1_000)),
                     withCommand(sender, new TimeCommand.SetStepLimit(86_400_000)),
                     withCommand(sender, new EncryptionCommand.PadLog(1)),
+                    withCommand(sender, TestSeries.put(TestSeries.RULE)),
+                    withCommand(sender, TestSeries.take("a")),
+                    withCommand(sender, TestSeries.seed("b", 5, SeriesCommand.IfPresent.KEEP)),
+                    withCommand(sender, TestSeries.delete("a")),
                     withCommand(sender, purge),
                     withCommand(sender, new ArchiveCommand.Enable("a1")),
                     withCommand(
@@ -301,10 +311,12 @@ final class StoresAgreeTest {
           .forEach(reply -> met.add(sortOf(reply.outcome().getClass())));
     }
     assertEquals(
+        Set.of(),
         Subtypes.recordsOf(Outcome.class).stream()
             .map(StoresAgreeTest::sortOf)
+            .filter(sort -> !met.contains(sort))
             .collect(Collectors.toSet()),
-        met);
+        "outcomes that the traffic lacks");
   }
 
   private static Envelope withCommand(Envelope sender, Command command) {

@@ -134,10 +134,7 @@ final class TokenTrustCommand implements Callable<Integer> {
     Path file = keys.file;
     JsonNode jwks;
     try {
-      jwks =
-          file == null
-              ? null
-              : ApiJson.MAPPER.readTree(UnicodeText.decode(Files.readAllBytes(file)));
+      jwks = file == null ? null : ApiJson.readInput(UnicodeText.decode(Files.readAllBytes(file)));
     } catch (JacksonException e) {
       return fail("%s is not valid JSON: %s".formatted(file, JsonErrors.describe(e)));
     } catch (IOException e) {

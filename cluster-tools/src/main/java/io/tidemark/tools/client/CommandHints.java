@@ -82,6 +82,8 @@ public final class CommandHints {
         "use --key or --ref, or a transaction ('tidemark tx')");
     words.put("kind=KIND' and {\"kind\":\"uuid7\"}", "kind=uuid7'");
     words.put("\"never_issued\": true", "--never-issued");
+    words.put("\"nothing_else_issued\": true", "--nothing-else-issued");
+    words.put("each last ID in \"after\"", "each last ID with --after");
     words.put(
         "send the attempt that your own opening returned",
         "give the --attempt that your own 'tx reserve' printed");

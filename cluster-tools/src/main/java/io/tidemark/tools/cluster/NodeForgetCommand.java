@@ -17,14 +17,15 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-/** Deletes the record that keeps an empty node from forming a second cluster. */
+/** Deletes the records that stop a node whose data directory is empty or an older copy. */
 @Command(
     name = "forget",
     description = {
-      "Let an empty data directory form a new cluster, which issues the same IDs again.",
-      "Run it on the machine of each stopped node. It deletes the record that the directory"
-          + " belonged to a cluster, and no data. A node that starts with its data writes the"
-          + " record again."
+      "Let an empty data directory form a new cluster, or an older copy start. Both issue the same"
+          + " IDs again.",
+      "Run it on the machine of each stopped node. It deletes the records of the directory's"
+          + " cluster and progress, and no data. A node that starts with its data writes them"
+          + " again."
     },
     footer = {"", "Example:", "  tidemark node forget --data-dir /var/lib/tidemark"})
 final class NodeForgetCommand implements Callable<Integer> {
@@ -64,7 +65,7 @@ final class NodeForgetCommand implements Callable<Integer> {
     CommandOutput.print(
         spec,
         found
-            ? "forgot the cluster of %s; if that directory is empty, its node may form a new one"
+            ? "forgot the cluster of %s; its node may form a new one if that directory is empty, or start from an older copy"
                 .formatted(data)
             : "found no record of %s in %s".formatted(data, places));
     return ExitCode.OK.code();

@@ -2,6 +2,7 @@ package io.tidemark.tools.event;
 
 import io.tidemark.http.json.ApiJson;
 import io.tidemark.http.json.JsonErrors;
+import io.tidemark.node.support.UnicodeText;
 import io.tidemark.server.command.ExitCode;
 import io.tidemark.tools.client.Failure;
 import io.tidemark.tools.client.MayBeEmpty;
@@ -100,7 +101,7 @@ final class EventsVerifyCommand implements Callable<Integer> {
   }
 
   private static boolean isKnown(CheckpointLine signed, Path keys) throws IOException {
-    JsonNode known = ApiJson.MAPPER.readTree(Files.readAllBytes(keys));
+    JsonNode known = ApiJson.readInput(UnicodeText.decode(Files.readAllBytes(keys)));
     return CheckpointLine.keyIn(known, signed.keyId()).equals(signed.key());
   }
 }

@@ -22,6 +22,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Generates IDs. */
 @Command(
@@ -36,6 +37,7 @@ import picocli.CommandLine.Spec;
       "  tidemark generate --namespace invoices --date 2026-11-30",
       "  tidemark generate --namespace invoices --ref order-8812",
       "  tidemark generate --namespace invoices --series berlin --ref order-8813",
+      "  tidemark generate --namespace chat --series room:7 --series room:8 --key message-1",
       "  tidemark generate --namespace invoices --ref refund-17 --corrects INV-2026-0031"
     })
 public final class GenerateCommand implements Callable<Integer> {
@@ -62,8 +64,11 @@ public final class GenerateCommand implements Callable<Integer> {
   @Option(
       names = "--series",
       paramLabel = "TEXT",
-      description = "The customer or branch that the template prints as {series}.")
-  private @Nullable String series;
+      description =
+          "The customer or branch that the template prints as {series}, or an unprinted series."
+              + " Repeat the option to get one number from each of up to 1,000 unprinted series."
+              + " Without --key, a retry can skip numbers.")
+  private List<String> series = List.of();
 
   @Option(
       names = "--ref",
@@ -99,6 +104,11 @@ public final class GenerateCommand implements Callable<Integer> {
       throw new ParameterException(
           spec.commandLine(), "--namespace and --format exclude each other: give one");
     }
+    if (series.size() > 1 && requested != null) {
+      throw new ParameterException(
+          spec.commandLine(),
+          "-n is only for one series; repeat a --series to get more of its numbers");
+    }
     if (key != null && key.strip().matches(ApiKeyText.REGEX)) {
       throw new ParameterException(
           spec.commandLine(),
@@ -106,15 +116,13 @@ public final class GenerateCommand implements Callable<Integer> {
               + " supply the API key with --api-key-file FILE or TIDEMARK_API_KEY");
     }
     boolean json = client.output() == Output.JSON;
-    String body =
-        ApiCall.json(
-            new GenerateRequest(
-                namespace, format, ref, date, series, count, corrects.id(), corrects.namespace()));
+
     // The plain text format has no room for a document's state, or for warnings.
-    boolean plain = !json && ref == null && series == null && date == null && key == null;
+    boolean plain = !json && ref == null && series.isEmpty() && date == null && key == null;
     // A retry only burns IDs, which is harmless.
     ApiCall call =
-        new ApiCall("POST", "/v1/generate", body, plain ? "text/plain" : "application/json", true);
+        new ApiCall(
+            "POST", "/v1/generate", body(), plain ? "text/plain" : "application/json", true);
     ApiResult result = client.call(key == null ? call : call.withHeader("Idempotency-Key", key));
     if (plain || !(result instanceof ApiResult.Response response) || !response.succeeded()) {
       return CommandOutput.print(spec, result);
@@ -133,6 +141,18 @@ public final class GenerateCommand implements Callable<Integer> {
                 ExitCode.CONFLICT,
                 "the document is %s; use another --ref or --key for a new ID"
                     .formatted(generated.state())));
+  }
+
+  private String body() {
+    String only = series.size() == 1 ? series.getFirst() : null;
+    ObjectNode body =
+        ApiCall.fields(
+            new GenerateRequest(
+                namespace, format, ref, date, only, count, corrects.id(), corrects.namespace()));
+    if (series.size() > 1) {
+      series.forEach(body.putArray("series")::add);
+    }
+    return body.toString();
   }
 
   private void printDocument(GeneratedIds generated) {

@@ -19,6 +19,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -32,9 +33,9 @@ import picocli.CommandLine.Spec;
     name = "resume",
     description = {
       "Resume a namespace that a restore put on hold.",
-      "Import the documents that were issued after the backup first. Each line of a gapless"
-          + " sequence continues after its highest restored or imported ID, unless you give a later"
-          + " one. The command shows these IDs and asks for confirmation.",
+      "Import the documents that were issued after the backup first. A gapless sequence needs"
+          + " an import or --after for each series in each open period, or else"
+          + " --nothing-else-issued. The command shows the last IDs and asks for confirmation.",
       "With a pattern, which needs a root key, all other matching namespaces accept new refs and"
           + " transactions again, including those that you create later."
     },
@@ -74,6 +75,13 @@ final class NamespaceResumeCommand implements Callable<Integer> {
   private List<String> after = new ArrayList<>();
 
   @Option(
+      names = "--nothing-else-issued",
+      description =
+          "State that no line has handed out an ID after the given, imported or restored ones. If"
+              + " you are wrong, IDs are duplicated.")
+  private boolean nothingElseIssued;
+
+  @Option(
       names = "--skip-bound",
       description =
           "Resume the matching gapless sequences without their last IDs. Each gets a permanent gap"
@@ -91,9 +99,10 @@ final class NamespaceResumeCommand implements Callable<Integer> {
   @Override
   public Integer call() {
     if (skipBound || name.contains("*") || name.contains("/")) {
-      if (list || !after.isEmpty()) {
+      if (list || nothingElseIssued || !after.isEmpty()) {
         throw new ParameterException(
-            spec.commandLine(), "--after and --list need one namespace, without --skip-bound");
+            spec.commandLine(),
+            "--after, --nothing-else-issued and --list need one namespace, without --skip-bound");
       }
       return new PatternResume(spec, client, consent, name, skipBound).run(dryRun);
     }
@@ -106,7 +115,7 @@ final class NamespaceResumeCommand implements Callable<Integer> {
     }
     HoldPage hold = shown.as(HoldPage.class);
     if (hold.held()) {
-      result = client.call(ApiCall.idempotent("POST", path(), new ResumeRequest(after, true)));
+      result = client.call(ApiCall.idempotent("POST", path(), request(true)));
       if (!(result instanceof ApiResult.Response checked) || !checked.succeeded()) {
         return CommandOutput.print(spec, result);
       }
@@ -131,10 +140,7 @@ final class NamespaceResumeCommand implements Callable<Integer> {
         return Fields.print(spec, client, shown);
       }
     }
-    return Fields.print(
-        spec,
-        client,
-        client.call(ApiCall.mutation("POST", path(), new ResumeRequest(after, null))));
+    return Fields.print(spec, client, client.call(ApiCall.mutation("POST", path(), request(null))));
   }
 
   private int list() {
@@ -149,6 +155,10 @@ final class NamespaceResumeCommand implements Callable<Integer> {
         HEADER,
         NamespaceResumeCommand::row,
         page -> page.held() || page.refsHeld() ? "" : "%s is not on hold".formatted(name));
+  }
+
+  private ResumeRequest request(@Nullable Boolean onlyChecks) {
+    return new ResumeRequest(after, nothingElseIssued ? true : null, onlyChecks);
   }
 
   private String path() {

@@ -34,7 +34,7 @@ final class RuleFields {
       String value = argument.substring(equals + 1);
       if (json) {
         try {
-          rule.set(field, ApiJson.MAPPER.readTree(value));
+          rule.set(field, ApiJson.readInput(value));
         } catch (JacksonException e) {
           throw new IllegalArgumentException(
               "the value of %s is not JSON: %s; for a string write %s=TEXT"

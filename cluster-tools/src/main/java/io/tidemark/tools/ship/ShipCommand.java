@@ -1,6 +1,7 @@
 package io.tidemark.tools.ship;
 
 import io.tidemark.node.config.HostPort;
+import io.tidemark.node.config.PathText;
 import io.tidemark.server.command.ExitCode;
 import io.tidemark.tools.client.ClientOptions;
 import io.tidemark.tools.client.Failure;
@@ -12,7 +13,6 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
 import java.nio.file.NoSuchFileException;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -165,7 +165,7 @@ public final class ShipCommand implements Callable<Integer> {
     }
     int scheme = Math.max(0, to.indexOf("://"));
     return switch (to.substring(0, scheme)) {
-      case "" -> new DirectoryTarget(Path.of(to), this::signature);
+      case "" -> new DirectoryTarget(PathText.parse(to), this::signature);
       case "postgresql", "postgres" -> new PostgresTarget(PostgresAddress.of(to, System.getenv()));
       case "kafka" -> Libraries.kafka(to, kafka.settings());
       default ->

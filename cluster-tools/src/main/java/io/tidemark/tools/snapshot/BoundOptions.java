@@ -77,8 +77,8 @@ final class BoundOptions {
       names = "--clock-error-at-most",
       paramLabel = "SECONDS",
       description =
-          "The maximum difference between clocks (default: 60). Snowflake IDs are delayed"
-              + " by this long.")
+          "The maximum difference between clocks (default: 60). Snowflakes and timestamps are"
+              + " delayed by this long.")
   private long clockErrorSecondsMax = RestorePlan.CLOCK_ERROR_MILLIS_DEFAULT / 1_000;
 
   @Option(

@@ -93,6 +93,24 @@ final class AccessCommandsTest {
   }
 
   @Test
+  void rotatingTheCallersKeyUsesTheNewSecretAndFailsIfItIsNotAccepted() {
+    String own = CREATED.replace("{", "{\"new_secret_unused\":true,");
+    try (FakeNode node = FakeNode.answering(200, own)) {
+      String[] rotate = {
+        "key", "rotate", "cxwk7qccmf3984eq", "-o", "plain", "--endpoints", node.url()
+      };
+      assertEquals(new CommandRun(0, KEY + "\n", ""), run(rotate));
+      assertEquals("GET /v1/caller", request(node, 1));
+
+      node.first(own).first(503, "{}");
+      CommandRun unconfirmed = run(rotate);
+      assertEquals(1, unconfirmed.exit());
+      assertEquals(KEY + "\n", unconfirmed.out());
+      assertTrue(unconfirmed.err().contains("the old one may still work"), unconfirmed::err);
+    }
+  }
+
+  @Test
   void listFetchesAllPages() {
     String page =
         "{\"keys\":[{\"id\":\"cxwk7qccmf3984eq\",\"description\":\"the shop\",\"grants\":"

@@ -101,9 +101,21 @@ cancelled in the file: 0
 
     assertEquals(1, run.exit());
     assertEquals(
-        "  tidemark documents import sales '%s/Jo'\\''s books.csv' --endpoints %s --dry-run --state 'On $hold=ANSWER' --allow-missing-refs"
+        "  tidemark documents import sales '%s/Jo'\\''s books.csv' --endpoints %s --dry-run --state 'On $hold=ANSWER' --column ref=ANSWER"
             .formatted(directory, node.url()),
         run.err().lines().toList().getLast());
+  }
+
+  @ParameterizedTest
+  @CsvSource({"import", "reconcile"})
+  void aFileWithTwoColumnsOfNumbersIsAskedOnlyForItsIds(String command) throws Exception {
+    CommandRun run = run(command, "Order ID;Invoice ID\n11;7");
+
+    assertEquals(1, run.exit());
+    assertTrue(
+        run.err().contains("choose --column 'id=Invoice ID' or --column 'id=Order ID'\n"),
+        run::err);
+    assertTrue(run.err().endsWith(node.url() + " --column id=ANSWER\n"), run::err);
   }
 
   @Test

@@ -41,6 +41,28 @@ final class NamespaceResumeCommandTest {
   }
 
   @Test
+  void yesDoesNotStateThatNothingElseWasIssued() {
+    String refusal =
+        """
+        {"status":409,"code":"namespace_held","outcome":"refused",
+         "detail":"give each last ID in \\"after\\", or \\"nothing_else_issued\\": true"}
+        """;
+    try (FakeNode node = FakeNode.answering(409, refusal).first(200, HOLD)) {
+      CommandRun refused = run("namespace", "resume", "a", "--yes", "--endpoints", node.url());
+
+      assertEquals(6, refused.exit(), refused.err());
+      assertTrue(refused.err().contains("with --after, or --nothing-else-issued"), refused.err());
+      assertTrue(node.calls().getLast().endsWith("{\"after\":[],\"dry_run\":true}"));
+    }
+    try (FakeNode node = FakeNode.answering(200, RESUMED).first(HOLD)) {
+      String line = "namespace resume a --nothing-else-issued --yes --endpoints " + node.url();
+
+      assertEquals(0, run(line.split(" ")).exit());
+      assertTrue(node.calls().getLast().endsWith("{\"after\":[],\"nothing_else_issued\":true}"));
+    }
+  }
+
+  @Test
   void resumeChangesNothingWithoutConfirmation() {
     try (FakeNode node = FakeNode.answering(200, RESUMED).first(HOLD)) {
       CommandRun finished = run("namespace", "resume", "a", "--endpoints", node.url());

@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
  * The response to a deletion.
  *
  * @param name the name of the deleted object
- * @param deleted true
+ * @param deleted true, or false for a series that did not exist
  * @param inForceOn members and issuers that have applied the change
  * @param stillHolding members and issuers that may still use the previous state
  * @param previous the rule of a namespace, which an undelete brings back

@@ -51,14 +51,15 @@ public final class AccessLog {
       long nanos,
       String requestId,
       @Nullable String traceparent) {
+    String target = LoggedTargets.of(uri.toString());
     if (LOG.isDebugEnabled()) {
       try (var _ = new RequestLogScope(requestId, traceparent)) {
-        LOG.debug("{} {} {} in {} us", method, uri, status, nanos / 1_000);
+        LOG.debug("{} {} {} in {} us", method, target, status, nanos / 1_000);
       }
     }
     Tracing tracer = tracing;
     if (tracer != null && traceparent != null) {
-      tracer.onResponse(method, uri.toString(), status, nanos, traceparent);
+      tracer.onResponse(method, target, status, nanos, traceparent);
     }
   }
 

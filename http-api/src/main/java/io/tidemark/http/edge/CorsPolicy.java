@@ -10,8 +10,9 @@ import org.jspecify.annotations.Nullable;
  * browser.
  *
  * @param origins in the form that browsers send, or only {@link #ANY}
+ * @param own the hosts of the node's own pages, which need not be listed
  */
-public record CorsPolicy(Set<String> origins) {
+public record CorsPolicy(Set<String> origins, OwnHosts own) {
 
   /** Matches every origin. */
   public static final String ANY = "*";
@@ -35,6 +36,11 @@ public record CorsPolicy(Set<String> origins) {
 
   public CorsPolicy {
     origins = Set.copyOf(origins);
+  }
+
+  /** Creates the policy of a node that is configured with no name. */
+  public CorsPolicy(Set<String> origins) {
+    this(origins, OwnHosts.UNNAMED);
   }
 
   /** Returns whether CORS is disabled. */

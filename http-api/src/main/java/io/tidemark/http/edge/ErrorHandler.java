@@ -116,7 +116,12 @@ public final class ErrorHandler
 
   /** Logs an internal error. */
   public static void report(String requestId, String method, String path, Throwable cause) {
-    LOG.error("request {} ({} {}) failed with an internal error", requestId, method, path, cause);
+    LOG.error(
+        "request {} ({} {}) failed with an internal error",
+        requestId,
+        method,
+        LoggedTargets.of(path),
+        cause);
   }
 
   private static Problem.Code codeOf(HttpRequest<?> request, int status) {

@@ -2,10 +2,12 @@ package io.tidemark.http.edge;
 
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpHeaders;
+import io.netty.handler.codec.http.HttpRequest;
 import io.netty.util.AsciiString;
 import io.tidemark.node.service.request.Credential;
 import io.tidemark.node.service.request.Problem;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -19,20 +21,29 @@ import org.jspecify.annotations.Nullable;
  *   <li>Only headers that a page can't set without a preflight are consulted.
  *   <li>Reads are included. The page could not see the response, and some reads have an effect,
  *       such as a backup.
+ *   <li>A page that {@linkplain ReboundPages may only seem to be the node's own} is foreign too.
  * </ol>
  */
 public final class ForeignPages {
 
-  private static final AsciiString FETCH_SITE = AsciiString.cached("sec-fetch-site");
-  private static final AsciiString FETCH_MODE = AsciiString.cached("sec-fetch-mode");
+  static final AsciiString FETCH_SITE = AsciiString.cached("sec-fetch-site");
+  static final AsciiString FETCH_MODE = AsciiString.cached("sec-fetch-mode");
   private static final Pattern WEB_ORIGIN = Pattern.compile("http(s?)://(.+)");
   private static final Pattern FORWARDED_HOST =
       Pattern.compile("(?i)(?:[^,]*;)?\\s*host=\"?([^\";,]+)");
 
+  /** Must match no other route: an issuer forwards these to a voter that may trust any name. */
+  private static final Pattern PUBLIC_PAGES =
+      Pattern.compile("/(\\?.*)?|/(console|docs|health|openapi\\.json)([/?].*)?");
+
   private ForeignPages() {}
 
-  /** Returns whether a foreign page sent the request. Costs two lookups if no browser did. */
-  public static boolean sent(HttpHeaders headers, CorsPolicy policy) {
+  /** Returns whether a foreign page sent the request. Costs three lookups for a program's write. */
+  public static boolean sent(HttpRequest head, CorsPolicy policy) {
+    return isCrossOrigin(head.headers(), policy) || ReboundPages.sent(head, policy);
+  }
+
+  private static boolean isCrossOrigin(HttpHeaders headers, CorsPolicy policy) {
     String origin = headers.get(HttpHeaderNames.ORIGIN);
     if (origin == null) {
       // An image or a script is requested without an origin. So is a link, which may be followed.
@@ -44,15 +55,27 @@ public final class ForeignPages {
   }
 
   /**
-   * Returns whether a request is refused unread. If it presents a credential, authentication
+   * Returns why a request is refused unread, or null. If it presents a credential, authentication
    * decides instead; see {@link Credential#mustBeValid}.
+   *
+   * @param isOpen whether access is open to callers without a credential
    */
-  public static boolean isRefused(HttpHeaders headers, CorsPolicy policy) {
-    return sent(headers, policy) && Credentials.text(headers) == null;
+  public static @Nullable Problem refusal(
+      HttpRequest head, CorsPolicy policy, BooleanSupplier isOpen) {
+    HttpHeaders headers = head.headers();
+    if (isCrossOrigin(headers, policy)) {
+      return Credentials.text(headers) == null ? crossOriginRefusal(headers) : null;
+    }
+    // Under an unknown name, the console still loads and asks for a key.
+    return ReboundPages.sent(head, policy)
+            && Credentials.text(headers) == null
+            && !PUBLIC_PAGES.matcher(head.uri()).matches()
+            && isOpen.getAsBoolean()
+        ? ReboundPages.refusal(headers)
+        : null;
   }
 
-  /** Explains why a request {@linkplain #isRefused is refused}. */
-  public static Problem refusal(HttpHeaders headers) {
+  private static Problem crossOriginRefusal(HttpHeaders headers) {
     return Problem.refused(
         Problem.Code.NOT_ALLOWED,
         ("a web page of %s may not call this node without a key; list its origin in cors_origins,"
@@ -60,9 +83,18 @@ public final class ForeignPages {
             .formatted(headers.get(HttpHeaderNames.ORIGIN, "another origin")));
   }
 
-  /** Removes what identifies the page, so that the next node doesn't judge the request again. */
-  public static void removeOrigin(HttpHeaders headers) {
-    headers.remove(HttpHeaderNames.ORIGIN).remove(FETCH_SITE);
+  /**
+   * Passes this node's verdict on to a voter, which may know other origins and names. That learns
+   * only of a page whose credential must be valid.
+   *
+   * @param forwarded the headers for the voter
+   */
+  public static void passVerdictOn(HttpRequest head, CorsPolicy policy, HttpHeaders forwarded) {
+    if (!sent(head, policy)) {
+      ReboundPages.removeSigns(forwarded.remove(HttpHeaderNames.ORIGIN));
+    } else if (Credentials.text(forwarded) != null) {
+      forwarded.set(HttpHeaderNames.ORIGIN, "null").remove(FETCH_SITE);
+    }
   }
 
   private static boolean isOwn(String origin, HttpHeaders headers) {

@@ -3,19 +3,20 @@ package io.tidemark.http.edge;
 import io.micronaut.http.HttpHeaders;
 import io.micronaut.http.HttpMethod;
 import io.micronaut.http.HttpRequest;
-import io.tidemark.core.namespace.Precondition;
+import io.tidemark.core.value.Precondition;
 import io.tidemark.node.service.request.Problem;
 import io.tidemark.node.service.request.ProblemException;
 import java.util.List;
 import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.TreeSet;
+import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The {@code If-Match} and {@code If-None-Match} conditions of a request (RFC 9110 section 13.1).
- * The entity tag is a namespace's generation.
+ * The entity tag is a namespace's generation, or the fingerprint of a tenant or token issuer.
  */
 public sealed interface Preconditions {
 
@@ -25,11 +26,32 @@ public sealed interface Preconditions {
   /** A single condition, which the state machine checks atomically with the change. */
   record One(Precondition precondition) implements Preconditions {}
 
-  /** The namespace must be at one of these generations. */
+  /** The object must be at one of these generations. */
   record OneOf(NavigableSet<Long> generations) implements Preconditions {}
 
-  /** Parses the values of the two headers. */
-  static Preconditions parse(List<String> ifMatch, List<String> ifNoneMatch) {
+  /**
+   * Returns the one condition for the state machine to check. Of several generations it picks the
+   * current one, so that the change fails if another comes first.
+   */
+  default Precondition narrow(LongSupplier current) {
+    return switch (this) {
+      case One(Precondition precondition) -> precondition;
+      case OneOf(NavigableSet<Long> generations) -> {
+        long now = current.getAsLong();
+        yield new Precondition.AtGeneration(generations.contains(now) ? now : generations.first());
+      }
+    };
+  }
+
+  /** Returns the value of the {@code ETag} header. */
+  static String tag(long generation) {
+    return "\"" + generation + "\"";
+  }
+
+  /** Parses the two headers of a request. */
+  static Preconditions of(HttpRequest<?> request) {
+    List<String> ifMatch = request.getHeaders().getAll(HttpHeaders.IF_MATCH);
+    List<String> ifNoneMatch = request.getHeaders().getAll(HttpHeaders.IF_NONE_MATCH);
     if (!ifNoneMatch.isEmpty()) {
       return absent(ifMatch, String.join(",", ifNoneMatch).strip());
     }
@@ -44,7 +66,7 @@ public sealed interface Preconditions {
     if (generations.isEmpty()) {
       // A weak tag never matches in If-Match, which compares strongly.
       throw unmet(
-          "If-Match: %s can match no generation; send the ETag of the last response unchanged"
+          "If-Match: %s can match nothing; send the ETag of the last response unchanged"
               .formatted(header));
     }
     return generations.size() == 1

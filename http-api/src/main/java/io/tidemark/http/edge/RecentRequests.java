@@ -41,6 +41,10 @@ public final class RecentRequests {
       int status,
       long micros) {
 
+    public Request {
+      path = LoggedTargets.of(path);
+    }
+
     /** Describes a request that has just completed. */
     public static Request now(
         String id, String principal, String method, String path, int status, long nanos) {

@@ -82,13 +82,12 @@ public final class RequestContexts {
     }
     HttpRequest head = netty.getNativeRequest();
     return credential(
-        head.headers(),
-        clientAddress(head, netty.getChannelHandlerContext().channel().remoteAddress()));
+        head, clientAddress(head, netty.getChannelHandlerContext().channel().remoteAddress()));
   }
 
-  private Credential credential(HttpHeaders headers, InetAddress client) {
-    Credential credential = new Credential(Credentials.text(headers), client);
-    return ForeignPages.sent(headers, crossOrigin) ? credential.required() : credential;
+  private Credential credential(HttpRequest head, InetAddress client) {
+    Credential credential = new Credential(Credentials.text(head.headers()), client);
+    return ForeignPages.sent(head, crossOrigin) ? credential.required() : credential;
   }
 
   /** Returns the address that an issuer or a trusted proxy vouches for, or else the socket's. */
@@ -130,7 +129,7 @@ public final class RequestContexts {
       HttpHeaders headers = head.headers();
       String presented = headers.get(HttpHeaderNames.AUTHORIZATION);
       String presentedKey = headers.get(API_KEY);
-      boolean foreign = ForeignPages.sent(headers, crossOrigin);
+      boolean foreign = ForeignPages.sent(head, crossOrigin);
       long now = admission.generation();
       InetAddress client;
       try {
@@ -145,7 +144,7 @@ public final class RequestContexts {
           || !client.equals(address)
           || !Objects.equals(presented, authorization)
           || !Objects.equals(presentedKey, apiKey)) {
-        Credential credential = credential(headers, client);
+        Credential credential = credential(head, client);
         address = client;
         Caller caller = admission.authenticateCached(credential);
         last = new RequestContext(caller == null ? Caller.pending(credential) : caller, "");
@@ -155,6 +154,13 @@ public final class RequestContexts {
         generation = caller == null ? NEVER : now;
       }
       return last;
+    }
+
+    /** Returns whether callers without a credential may be served. */
+    public boolean isOpen() {
+      Caller anonymous =
+          admission.authenticateCached(new Credential(null, Credential.UNKNOWN_ADDRESS));
+      return anonymous == null || anonymous.open();
     }
 
     /** Returns why the request last given to {@link #of} must be rejected unread, or null. */

@@ -75,6 +75,11 @@ final class RouteInvoker {
 
   private <T> HttpResponse<?> invoke(
       MethodBasedRouteMatch<T, ?> route, Exchange exchange, byte[] body) {
+    HttpMethod method = exchange.request().getMethod();
+    boolean reads = method == HttpMethod.GET || method == HttpMethod.HEAD;
+    if (!reads) {
+      WriteGuards.of(route.getTargetMethod()).check(exchange.getHeaders()::contains);
+    }
     Argument<?> returned = route.getReturnType().asArgument();
     boolean json = returned.getFirstTypeVariable().orElse(returned).getType().isRecord();
     if (json && !route.hasAnnotation(NonBlocking.class)) {
@@ -93,10 +98,7 @@ final class RouteInvoker {
         .stringValue(Irreversible.class)
         .ifPresent(what -> sayWhatIsFinal(exchange, response, what));
     MutableHttpResponse<?> encoded = responses.json(exchange, response);
-    HttpMethod method = exchange.request().getMethod();
-    return method == HttpMethod.GET || method == HttpMethod.HEAD
-        ? encoded
-        : encoded.header(LeaderHeader.NAME, String.valueOf(node.isLeader()));
+    return reads ? encoded : encoded.header(LeaderHeader.NAME, String.valueOf(node.isLeader()));
   }
 
   private static void sayWhatIsFinal(

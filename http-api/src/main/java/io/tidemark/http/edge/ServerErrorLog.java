@@ -82,7 +82,12 @@ public final class ServerErrorLog {
       try (var _ = new RequestLogScope(requestId, traceparent)) {
         lines.accept(
             "refused %s %s with %d %s: %s"
-                .formatted(method, path, refusal.code().status(), code, refusal.detail()));
+                .formatted(
+                    method,
+                    LoggedTargets.of(path),
+                    refusal.code().status(),
+                    code,
+                    refusal.detail()));
       }
     }
   }

@@ -123,10 +123,7 @@ public final class Forwarder {
     if (!headers.contains(HttpHeaderNames.HOST)) {
       headers.set(HttpHeaderNames.HOST, target.name().value());
     }
-    // The voter may list other origins. It learns only of a page whose credential must be valid.
-    if (!ForeignPages.sent(headers, crossOrigin)) {
-      ForeignPages.removeOrigin(headers);
-    }
+    ForeignPages.passVerdictOn(head, crossOrigin, headers);
     ForwardedClient.sign(request, address(client, head), target.key());
     return request;
   }

@@ -10,6 +10,7 @@ import io.netty.util.AsciiString;
 import io.netty.util.concurrent.FastThreadLocal;
 import io.tidemark.clock.Ticker;
 import io.tidemark.core.value.TenantId;
+import io.tidemark.http.annotation.Honours.Guard;
 import io.tidemark.http.capacity.WaitingRequests;
 import io.tidemark.http.capacity.WaitingRequests.Claim;
 import io.tidemark.http.edge.CorsPolicy;
@@ -18,6 +19,7 @@ import io.tidemark.http.edge.IdempotencyKey;
 import io.tidemark.http.edge.LeaderHeader;
 import io.tidemark.http.edge.RequestContexts;
 import io.tidemark.http.edge.RequestIds;
+import io.tidemark.http.edge.WriteGuards;
 import io.tidemark.http.forward.Forwarder;
 import io.tidemark.http.json.ApiJson;
 import io.tidemark.http.problem.HttpProblems;
@@ -35,6 +37,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.format.DateTimeFormatter;
 import java.util.Arrays;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -49,6 +52,8 @@ import org.slf4j.LoggerFactory;
 public final class GenerateService {
 
   private static final Logger LOG = LoggerFactory.getLogger(GenerateService.class);
+
+  private static final WriteGuards GUARDS = new WriteGuards(List.of(Guard.IDEMPOTENCY_KEY), false);
 
   private static final byte[] ID_BEGIN = ascii("{\"id\":");
   private static final byte[] IDS_BEGIN = ascii("{\"ids\":[");
@@ -136,6 +141,7 @@ public final class GenerateService {
             ? parsed
             : parsed.withContext(contexts.forTenant(envelope.context(), tenant));
     HttpHeaders headers = envelope.head().headers();
+    GUARDS.check(headers::contains);
     // A document reference already makes the request idempotent.
     Idempotency name =
         parsed.request().idempotency() == null && headers.contains(IdempotencyKey.NAME)

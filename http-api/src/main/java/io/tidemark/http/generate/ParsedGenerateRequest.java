@@ -1,7 +1,9 @@
 package io.tidemark.http.generate;
 
 import io.netty.handler.codec.http.QueryStringDecoder;
+import io.tidemark.core.command.Outcome;
 import io.tidemark.core.namespace.Kind;
+import io.tidemark.core.series.SeriesNames;
 import io.tidemark.core.value.DocumentId;
 import io.tidemark.core.value.NamespaceName;
 import io.tidemark.core.value.TenantId;
@@ -18,6 +20,8 @@ import io.tidemark.node.service.DocumentDate;
 import io.tidemark.node.service.Idempotency;
 import io.tidemark.node.service.IssueRequest;
 import io.tidemark.node.service.IssueRequest.Source;
+import io.tidemark.node.service.request.Problem;
+import io.tidemark.node.service.request.ProblemException;
 import io.tidemark.node.service.request.RequestContext;
 import java.util.Arrays;
 import java.util.List;
@@ -88,7 +92,13 @@ record ParsedGenerateRequest(IssueRequest request, boolean counted, boolean plai
     }
     OptionalLong count = fields.integer("count", 1, IssueRequest.COUNT_MAX);
     DocumentDate date = date(fields, kind.isPresent());
-    String series = series(fields, kind.isPresent());
+    boolean listed = fields.isArray("series");
+    List<String> series = series(fields, kind.isPresent());
+    if (listed && count.isPresent()) {
+      fields.addError(
+          "count",
+          "is not for a list of series, which gets one ID for each name; repeat a name instead");
+    }
     Idempotency ref = ref(fields, kind.isPresent(), count);
     String corrects = fields.text("corrects").orElse(null);
     String correctsNamespace = fields.text("corrects_namespace").orElse(null);
@@ -98,11 +108,32 @@ record ParsedGenerateRequest(IssueRequest request, boolean counted, boolean plai
       DocumentChecks.checkCorrects(fields, corrects, correctsNamespace);
     }
     Requests.check(fields);
+    Outcome.Rejected invalid = listed || !series.isEmpty() ? SeriesNames.refusal(series) : null;
+    if (invalid != null) {
+      throw ProblemException.of(invalid);
+    }
     NamespaceName name = namespace.orElse(NamespaceName.DEFAULT);
+    if (listed) {
+      if (ref != null || date != null || corrects != null) {
+        throw ProblemException.refused(
+            Problem.Code.WRONG_KIND,
+            "a list of series can't have a ref, a date or corrects; send an Idempotency-Key to make"
+                + " a retry safe");
+      }
+      return new ParsedGenerateRequest(
+          IssueRequest.ofSeries(context, name, series, 1), true, plain);
+    }
     DocumentId target = DocumentChecks.corrected(corrects, correctsNamespace, name);
     Source source = kind.isPresent() ? new Source.OfKind(kind.get()) : new Source.OfNamespace(name);
     return new ParsedGenerateRequest(
-        new IssueRequest(context, source, (int) count.orElse(1), date, ref, series, target),
+        new IssueRequest(
+            context,
+            source,
+            (int) count.orElse(1),
+            date,
+            ref,
+            series.isEmpty() ? "" : series.getFirst(),
+            target),
         count.isPresent(),
         plain);
   }
@@ -161,16 +192,14 @@ record ParsedGenerateRequest(IssueRequest request, boolean counted, boolean plai
     return date.orElse(null);
   }
 
-  /** Parses the series, which is empty if there is none. */
-  private static String series(JsonFields fields, boolean ofKind) {
-    String series = fields.text("series").orElse(null);
-    if (series != null && ofKind) {
-      fields.addError(
-          "series", "is only for a namespace whose template has {series}, not for a format");
-    } else {
-      DocumentChecks.checkSeries(fields, series);
+  /** Parses one series or a list. The namespace decides which names are valid. */
+  private static List<String> series(JsonFields fields, boolean ofKind) {
+    if (ofKind && fields.has("series")) {
+      fields.addError("series", "is only for a namespace, not for a format");
     }
-    return series == null ? "" : series;
+    return fields.isArray("series")
+        ? fields.strings("series")
+        : fields.text("series").stream().toList();
   }
 
   /** Adds the query parameters that stand for body fields, and rejects misleading ones. */

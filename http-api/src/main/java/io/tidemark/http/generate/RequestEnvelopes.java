@@ -44,9 +44,7 @@ final class RequestEnvelopes {
    */
   boolean handles(HttpRequest head) {
     return head.decoderResult().isSuccess()
-        && (Route.matches(head.uri())
-            || !preflight(head).isEmpty()
-            || ForeignPages.isRefused(head.headers(), crossOrigin));
+        && (Route.matches(head.uri()) || !preflight(head).isEmpty() || pageRefusal(head) != null);
   }
 
   RequestEnvelope of(Channel channel, HttpRequest head) {
@@ -75,12 +73,13 @@ final class RequestEnvelopes {
 
   /** Returns the response if the headers of the latest request determine it, or else null. */
   @Nullable HttpReply earlyResponse(RequestEnvelope latest) {
-    HttpHeaders headers = latest.head().headers();
-    Problem refusal =
-        ForeignPages.isRefused(headers, crossOrigin)
-            ? ForeignPages.refusal(headers)
-            : contexts.refusal();
+    Problem ofPage = pageRefusal(latest.head());
+    Problem refusal = ofPage != null ? ofPage : contexts.refusal();
     return refusal != null ? HttpReply.problem(latest, refusal) : latest.earlyResponse();
+  }
+
+  private @Nullable Problem pageRefusal(HttpRequest head) {
+    return ForeignPages.refusal(head, crossOrigin, contexts::isOpen);
   }
 
   private Map<String, String> crossOrigin(HttpRequest head) {

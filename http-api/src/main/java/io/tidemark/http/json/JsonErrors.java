@@ -15,6 +15,9 @@ public final class JsonErrors {
 
   private static final List<Cause> CAUSES =
       List.of(
+          new Cause("Duplicate", "a field is given twice"),
+          new Cause("Trailing token", "there is more text after the first value"),
+          new Cause("No content", "it is empty"),
           new Cause("comment", "JSON has no comments; remove them"),
           new Cause("('#'", "JSON has no comments; remove them"),
           new Cause("nesting depth", "arrays and objects are nested too deeply"),

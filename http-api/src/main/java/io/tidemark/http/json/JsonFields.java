@@ -66,6 +66,16 @@ public final class JsonFields implements FieldErrors {
     return of(JsonParsing.parse(body));
   }
 
+  /** Returns whether a valid body is empty or {@code null}, rather than an object. */
+  public static boolean isAbsent(byte[] body) {
+    try {
+      JsonValue value = JsonParsing.parse(body);
+      return value == null || value instanceof JsonValue.Null;
+    } catch (MalformedJsonException e) {
+      return false;
+    }
+  }
+
   static JsonFields of(@Nullable JsonValue body) {
     JsonFields fields = new JsonFields("", new ArrayList<>());
     switch (body) {
@@ -336,6 +346,11 @@ public final class JsonFields implements FieldErrors {
   public boolean has(String name) {
     JsonValue value = unconsumed.get(name);
     return value != null && !(value instanceof Null);
+  }
+
+  /** Returns whether a field is an array, without consuming it. */
+  public boolean isArray(String name) {
+    return unconsumed.get(name) instanceof Items;
   }
 
   /** Returns whether a field is present and {@code null}, without consuming it. */

@@ -24,7 +24,9 @@ import io.tidemark.http.api.ProblemDetails;
                 Any node can serve any request. Bodies are JSON, and unknown request fields are rejected. \
                 IDs and sequence values are strings, because many clients store numbers as doubles. Later \
                 releases may add response fields and enumerated values, and clients must tolerate both. \
-                Every response has an `X-Request-Id` header, which echoes the request's if it had one.\
+                Every response has an `X-Request-Id` header, which echoes the request's if it had one. \
+                A write refuses `If-Match`, `If-None-Match` and `Idempotency-Key` with 422 unless it lists \
+                the header. One with `x-idempotent: true` is safe to repeat, and accepts a key without storing it.\
                 """,
             license = @License(name = "Apache-2.0", identifier = "Apache-2.0")),
     servers = @Server(url = "/"),

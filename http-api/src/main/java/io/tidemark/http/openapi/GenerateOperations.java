@@ -5,8 +5,6 @@ import io.micronaut.http.MediaType;
 import io.micronaut.http.annotation.Body;
 import io.micronaut.http.annotation.Controller;
 import io.micronaut.http.annotation.Post;
-import io.swagger.v3.oas.annotations.Parameter;
-import io.swagger.v3.oas.annotations.enums.ParameterIn;
 import io.swagger.v3.oas.annotations.headers.Header;
 import io.swagger.v3.oas.annotations.media.Content;
 import io.swagger.v3.oas.annotations.media.Schema;
@@ -15,6 +13,8 @@ import io.swagger.v3.oas.annotations.tags.Tag;
 import io.tidemark.access.Permission;
 import io.tidemark.http.annotation.Cost;
 import io.tidemark.http.annotation.Errors;
+import io.tidemark.http.annotation.Honours;
+import io.tidemark.http.annotation.Honours.Guard;
 import io.tidemark.http.annotation.MayReplay;
 import io.tidemark.http.annotation.RequiresPermission;
 import io.tidemark.http.api.id.GenerateRequest;
@@ -37,10 +37,7 @@ interface GenerateOperations {
   @Post("/generate")
   @Cost(Cost.Size.QUEUED)
   @RequiresPermission(Permission.ISSUE)
-  @Parameter(
-      name = "Idempotency-Key",
-      in = ParameterIn.HEADER,
-      description = "a random key that makes the request idempotent")
+  @Honours(Guard.IDEMPOTENCY_KEY)
   @ApiResponse(
       responseCode = "200",
       content = {
@@ -90,10 +87,7 @@ interface GenerateOperations {
   @Post("/v1/generate")
   @Cost(Cost.Size.QUEUED)
   @RequiresPermission(Permission.ISSUE)
-  @Parameter(
-      name = "Idempotency-Key",
-      in = ParameterIn.HEADER,
-      description = "a random key that makes the request idempotent")
+  @Honours(Guard.IDEMPOTENCY_KEY)
   @ApiResponse(
       responseCode = "200",
       content = {

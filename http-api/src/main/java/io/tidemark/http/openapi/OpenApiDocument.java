@@ -5,6 +5,7 @@ import io.micronaut.http.HttpStatus;
 import io.micronaut.http.MediaType;
 import io.tidemark.access.Permission;
 import io.tidemark.http.annotation.Errors;
+import io.tidemark.http.annotation.Honours.Guard;
 import io.tidemark.http.annotation.Irreversible;
 import io.tidemark.http.annotation.MayCreate;
 import io.tidemark.http.annotation.MayReplay;
@@ -13,6 +14,7 @@ import io.tidemark.http.annotation.RequiresPermission;
 import io.tidemark.http.edge.IdempotencyKey;
 import io.tidemark.http.edge.LeaderHeader;
 import io.tidemark.http.edge.ResponseFactory;
+import io.tidemark.http.edge.WriteGuards;
 import io.tidemark.http.openapi.GeneratedDocument.Operation;
 import io.tidemark.http.problem.HttpProblems;
 import io.tidemark.node.service.request.Problem;
@@ -93,6 +95,10 @@ final class OpenApiDocument {
       Schemas.capitalize(((ObjectNode) parameter).without("explode"));
       ((ObjectNode) parameter).set(SCHEMA, schemas.convert(schema, false));
     }
+    boolean isRead = operation.route().startsWith("GET ");
+    if (!isRead) {
+      addGuards(json, WriteGuards.of(method));
+    }
     if (json.get("requestBody") instanceof ObjectNode body) {
       body.put(
           "required",
@@ -100,9 +106,28 @@ final class OpenApiDocument {
               || body.path(CONTENT).has(MediaType.APPLICATION_OCTET_STREAM));
       convertContent(body, false);
     }
-    completeResponses(
-        json.withObjectProperty(RESPONSES), method, operation.route().startsWith("GET "));
+    completeResponses(json.withObjectProperty(RESPONSES), method, isRead);
     addErrors(json, method);
+  }
+
+  private static void addGuards(ObjectNode operation, WriteGuards guards) {
+    operation.put("x-idempotent", guards.idempotent());
+    for (Guard guard : guards.honoured()) {
+      String description =
+          switch (guard) {
+            case IF_MATCH -> "Apply the change only if the current `ETag` is one of these";
+            case IF_NONE_MATCH -> "`*` to apply the change only if the object does not exist";
+            case IDEMPOTENCY_KEY -> "A random key that makes the request idempotent";
+          };
+      operation
+          .withArrayProperty("parameters")
+          .addObject()
+          .put("name", guard.header())
+          .put("in", "header")
+          .put(DESCRIPTION, description)
+          .putObject(SCHEMA)
+          .put("type", "string");
+    }
   }
 
   private void completeResponses(ObjectNode responses, Method method, boolean isRead) {

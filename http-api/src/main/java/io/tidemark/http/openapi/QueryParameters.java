@@ -60,6 +60,7 @@ public final class QueryParameters implements QueryCheck {
           "POST /v1/access/check",
           "POST /v1/ids/decode",
           "POST /v1/namespaces/{name}/preview",
+          "POST /v1/namespaces/{name}/series/read",
           "POST /v1/namespaces/{name}/documents/reconcile");
 
   @Override
@@ -227,7 +228,9 @@ public final class QueryParameters implements QueryCheck {
                 "spelling",
                 "deleted",
                 "ending",
-                "include_names"),
+                "if_absent",
+                "include_names",
+                "nothing_else_issued"),
             "Events",
             Set.of("include_ids"),
             "Files",

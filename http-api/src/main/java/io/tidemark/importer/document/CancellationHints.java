@@ -44,11 +44,19 @@ final class CancellationHints {
       ChosenColumns columns, List<Integer> marks, Set<Integer> tested, FileFindings findings) {
     this.columns = columns;
     this.findings = findings;
-    this.unread = columns.others().stream().filter(i -> !marks.contains(i)).toList();
+    this.unread =
+        columns.others().stream().filter(i -> !marks.contains(i) && !isOwn(columns, i)).toList();
     suspicious.addAll(columns.header().positions(Headings.ABOUT_CANCELLING::includes));
     suspicious.addAll(columns.header().positions(Vocabulary::hasOtherCancelStem));
     suspicious.addAll(columns.cancellations());
     suspicious.removeAll(tested);
+  }
+
+  /** An export states each cancellation in "state". Its other cells are about other things. */
+  private static boolean isOwn(ChosenColumns columns, int position) {
+    String heading = Cells.folded(columns.heading(position));
+    return heading.equals("corrected_by")
+        || (columns.header().isExport() && ExportedRows.COLUMNS.contains(heading));
   }
 
   /** Looks at a row that is not read as cancelled. */

@@ -32,7 +32,7 @@ record ChosenColumns(
   }
 
   String heading(int position) {
-    return position < 0 ? "" : header.headings().get(position);
+    return position < 0 ? "" : header.name(position);
   }
 
   String heading(Column column) {

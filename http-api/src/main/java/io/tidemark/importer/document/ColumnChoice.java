@@ -12,24 +12,20 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiPredicate;
-import java.util.function.Predicate;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Chooses the columns that the user has not named. If a field has several {@link ColumnCandidates}
- * and they disagree in any row, the user must choose.
+ * Chooses the columns that the user has not named. If the date or the status has several {@link
+ * ColumnCandidates} and they disagree in any row, the user must choose.
  */
 final class ColumnChoice {
-
-  private static final Pattern SEPARATOR = Pattern.compile("[,;|]");
 
   private final Header header;
   private final FileOptions options;
   private final IdFormat ids;
   private final RowSample sample;
+  private final IdColumn idColumn;
   private final ColumnCandidates candidates;
 
   ColumnChoice(Header header, FileOptions options, IdFormat ids, FileLimits limits)
@@ -38,12 +34,13 @@ final class ColumnChoice {
     this.options = options;
     this.ids = ids;
     this.sample = new RowSample(header, options, limits);
+    this.idColumn = new IdColumn(header, options, ids, sample);
     this.candidates = new ColumnCandidates(header, options, ids, sample);
   }
 
   /** Returns the columns, or throws if that of the IDs is missing or ambiguous. */
   ChosenColumns choose(FileFindings findings) {
-    int id = named(Column.ID).orElseGet(this::id);
+    int id = idColumn.choose();
     Map<Column, Integer> positions = new EnumMap<>(Column.class);
     for (Column column : Column.values()) {
       int position = named(column).orElseGet(() -> detect(column, id, findings));
@@ -59,37 +56,22 @@ final class ColumnChoice {
           "has no column for the words of --state; name it with --column state=HEADING");
     }
     int type = header.headed(Headings.TYPE).stream().findFirst().orElse(-1);
-    ChosenColumns columns =
-        new ChosenColumns(
-            header,
-            positions,
-            type,
-            cancellations().stream().filter(i -> !positions.containsValue(i)).toList());
-    if (options.heading(Column.ID) == null) {
-      checkNumbers(columns, findings);
-    }
-    return columns;
+    return new ChosenColumns(
+        header,
+        positions,
+        type,
+        cancellations().stream().filter(i -> !positions.containsValue(i)).toList());
   }
 
-  /** Returns whether any of the first rows has an ID. */
+  /** Returns whether the table may have IDs. */
   boolean hasIds() {
-    String named = options.heading(Column.ID);
-    return named == null
-        ? !candidates.fittingIds().isEmpty()
-        : header.find(named) >= 0 && !sample.rows().isEmpty();
+    return !idColumn.candidates().isEmpty();
   }
 
   /** Returns whether these numbers above the header only describe the table. */
   boolean areTitles(List<TitleNumbers.Cell> cells) {
-    String named = options.heading(Column.ID);
-    int id =
-        named == null ? candidates.numbers().stream().findFirst().orElse(-1) : header.find(named);
+    int id = idColumn.candidates().stream().findFirst().orElse(-1);
     return new TitleNumbers(sample, id, ids).include(cells);
-  }
-
-  /** Returns the headings of the columns that could have the refs. */
-  List<String> possibleRefs(ChosenColumns columns) {
-    return candidates.refs(columns).stream().map(columns::heading).toList();
   }
 
   private Optional<Integer> named(Column column) {
@@ -109,62 +91,6 @@ final class ColumnChoice {
               : -1;
       case REF, REASON, CORRECTS, CORRECTS_NAMESPACE -> own;
     };
-  }
-
-  /** No row can be read without its number, so this question refuses even a comparison. */
-  private int id() {
-    List<Integer> numbers = candidates.numbers();
-    int id = numbers.isEmpty() ? idByHeading() : numbers.getFirst();
-    if (candidates.isDoubtful(id)
-        || disagreement(numbers, this::isOtherId, _ -> true).isPresent()) {
-      List<Integer> offered = candidates.offeredNumbers();
-      throw new UnreadableFileException(
-          offered.size() > 1
-              ? "has several columns whose cells fit the namespace's IDs (%s); choose one with --column id=HEADING"
-                  .formatted(header.quoted(offered))
-              : "has only the column %s whose cells fit the namespace's IDs, but these may be other numbers; check the template, or name the documents' column with --column id=HEADING"
-                  .formatted(header.quoted(offered)),
-          question(Column.ID, offered));
-    }
-    if (isHeaderADocument(id)) {
-      throw noHeader();
-    }
-    return id;
-  }
-
-  /** Warns if an unused column looks more like the documents' numbers, and asks if it must be. */
-  private void checkNumbers(ChosenColumns columns, FileFindings findings) {
-    ScatteredNumbers scattered = new ScatteredNumbers(columns, ids, sample);
-    List<Integer> runs =
-        scattered.runsAmong(
-            candidates.fittingIds().stream().filter(columns.others()::contains).toList());
-    if (runs.isEmpty()) {
-      return;
-    }
-    List<Integer> refuting =
-        findings.isComparison()
-            ? List.of()
-            : runs.stream().filter(scattered::areRefutedBy).toList();
-    if (!refuting.isEmpty()) {
-      throw new UnreadableFileException(
-          "has numbers in the column '%s' that don't follow the dates, while those in %.300s do; choose the documents' numbers with --column id=HEADING"
-              .formatted(columns.heading(Column.ID), header.quoted(refuting)),
-          question(
-              Column.ID,
-              Stream.concat(refuting.stream(), Stream.of(columns.position(Column.ID))).toList()));
-    }
-    findings.warn(
-        "the numbers are read from the column '%s', but they are scattered, while those in %.300s"
-            + " are consecutive; imported numbers can't be changed, so check that, and name the"
-            + " right column with --column id=HEADING",
-        columns.heading(Column.ID), header.quoted(runs));
-  }
-
-  /** If nothing fits, the rows' problems will say more than a refusal of the file. */
-  private int idByHeading() {
-    return header.headed(Headings.DOCUMENT_NUMBER, Headings.NUMBER, Headings.KEY).stream()
-        .min(Comparator.comparing(i -> sample.count(i, IdFormat::hasDigit) == 0))
-        .orElseThrow(ColumnChoice::noHeader);
   }
 
   private int date(int id, FileFindings findings) {
@@ -195,8 +121,7 @@ final class ColumnChoice {
       BiPredicate<String, String> differ,
       int id,
       FileFindings findings) {
-    TableRow row =
-        disagreement(positions, differ, each -> IdFormat.hasDigit(each.text(id))).orElse(null);
+    TableRow row = disagreement(positions, differ, id).orElse(null);
     if (row == null) {
       return positions.isEmpty() ? -1 : positions.getFirst();
     }
@@ -223,14 +148,14 @@ final class ColumnChoice {
     return answers.getFirst();
   }
 
-  /** Finds a row in which another column says something else than the first one. */
+  /** Finds a document in which another column says something else than the first one. */
   private Optional<TableRow> disagreement(
-      List<Integer> positions, BiPredicate<String, String> differ, Predicate<TableRow> matters) {
+      List<Integer> positions, BiPredicate<String, String> differ, int id) {
     if (positions.size() < 2) {
       return Optional.empty();
     }
     try (Stream<TableRow> rows = sample.wholeTable()) {
-      return rows.filter(matters)
+      return rows.filter(row -> IdFormat.hasDigit(row.text(id)))
           .filter(row -> {
             String first = row.text(positions.getFirst());
             return positions.stream()
@@ -246,10 +171,6 @@ final class ColumnChoice {
         "column",
         answers.stream().map(i -> column + "=" + header.headings().get(i)).toList(),
         "assumes that this column has each document's " + column);
-  }
-
-  private boolean isOtherId(String first, String other) {
-    return (ids.fits(first) || ids.fits(other)) && !ids.key(first).equals(ids.key(other));
   }
 
   private static boolean isOtherDay(String first, String other) {
@@ -281,38 +202,6 @@ final class ColumnChoice {
       return RowState.CANCELLED;
     }
     return Vocabulary.isDraft(status) ? RowState.SKIP : RowState.ISSUED;
-  }
-
-  /** Detects a document that was taken for the header, by the IDs that would be left out. */
-  private boolean isHeaderADocument(int idColumn) {
-    Predicate<String> isId = cell -> IdFormat.hasDigit(cell) && ids.fitsExactly(cell);
-    List<String> headings = header.headings();
-    if (sample.count(idColumn, ids::fits) > 0) {
-      List<TitleNumbers.Cell> above =
-          header.titles().stream()
-              .filter(row -> isId.test(row.text(idColumn)))
-              .map(row ->
-                  new TitleNumbers.Cell(
-                      row,
-                      idColumn,
-                      row.filled().size() == 2 && headings.size() > 2,
-                      headings.stream().filter(Headings::isUsual).count() > 1))
-              .toList();
-      return !header.isMissing()
-          && !candidates.isHeadedAsNumber(idColumn)
-          && (ids.fits(headings.get(idColumn))
-              || !new TitleNumbers(sample, idColumn, ids).include(above));
-    }
-    return headings.stream().flatMap(SEPARATOR::splitAsStream).anyMatch(isId)
-        || (!header.titles().isEmpty()
-            && IntStream.range(0, headings.size())
-                .anyMatch(i -> headings.get(i).isEmpty() && sample.count(i, isId) > 0));
-  }
-
-  static UnreadableFileException noHeader() {
-    return new UnreadableFileException(
-        "has no header above a column whose cells fit the namespace's IDs; add one, check the"
-            + " template, or name the column, such as --column id='Invoice no'");
   }
 
   private List<Integer> cancellations() {

@@ -9,6 +9,7 @@ import io.tidemark.node.support.UnicodeText;
 import java.io.IOException;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
+import java.util.Comparator;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -17,6 +18,7 @@ import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -31,7 +33,6 @@ public final class DocumentFile {
       Pattern.compile("\\d(?:[.,]\\d+)?E\\+\\d\\d|#N/A|#(?:REF|VALUE|NUM|DIV/0)!|#NAME\\?|#{3,}");
 
   private final TableFile file;
-  private final ColumnChoice choice;
   private final ChosenColumns columns;
   private final FileLimits limits;
   private final FileFindings findings;
@@ -49,7 +50,6 @@ public final class DocumentFile {
 
   private DocumentFile(
       TableFile file,
-      ColumnChoice choice,
       ChosenColumns columns,
       FileOptions options,
       IdFormat ids,
@@ -57,7 +57,6 @@ public final class DocumentFile {
       PlausibleDates plausible,
       FileFindings findings) {
     this.file = file;
-    this.choice = choice;
     this.columns = columns;
     this.limits = limits;
     this.findings = findings;
@@ -65,7 +64,7 @@ public final class DocumentFile {
     this.dates = new DateColumn(columns, options, ids, plausible, findings);
     this.states = new StateColumns(columns, options, plausible, findings);
     this.unusedNumbers = new UnusedNumbers(columns, ids);
-    this.otherRows = new OtherRows(columns, ids, dates, findings);
+    this.otherRows = new OtherRows(columns, options, ids, dates, findings);
     this.exported = ExportedRows.of(columns);
   }
 
@@ -90,11 +89,9 @@ public final class DocumentFile {
     Header header = SheetChoice.header(tables, options, ids, limits);
     String sheet = header.table().sheet();
     findings.setLayout(new FileLayout(sheets, sheet, header.headings(), Map.of(), List.of()));
-    ColumnChoice choice = new ColumnChoice(header, options, ids, limits);
-    ChosenColumns columns = choice.choose(findings);
+    ChosenColumns columns = new ColumnChoice(header, options, ids, limits).choose(findings);
     DocumentFile documents =
-        new DocumentFile(
-            file, choice, columns, options, ids, limits, new PlausibleDates(today), findings);
+        new DocumentFile(file, columns, options, ids, limits, new PlausibleDates(today), findings);
     Map<String, String> chosen = new LinkedHashMap<>();
     columns
         .positions()
@@ -164,11 +161,21 @@ public final class DocumentFile {
     return columns.heading(Column.REF);
   }
 
-  /** Returns the headings that could have the refs, if neither refs nor transactions are read. */
-  public List<String> possibleRefHeadings() {
-    return (columns.has(Column.REF) || columns.has(Column.TRANSACTION))
-        ? List.of()
-        : choice.possibleRefs(columns);
+  /** Returns the names of all columns but the IDs', if neither refs nor transactions are read. */
+  public List<String> possibleRefHeadings() throws IOException {
+    if (columns.has(Column.REF) || columns.has(Column.TRANSACTION)) {
+      return List.of();
+    }
+    List<TableRow> rows = columns.header().table().firstRows();
+    return IntStream.range(0, columns.header().headings().size())
+        .filter(i -> i != columns.position(Column.ID))
+        .filter(i -> rows.stream().anyMatch(row -> !row.text(i).isEmpty()))
+        .boxed()
+        .sorted(
+            Comparator.comparing((Integer i) -> columns.positions().containsValue(i))
+                .thenComparing(i -> Headings.isOtherValue(columns.heading(i))))
+        .map(columns::heading)
+        .toList();
   }
 
   /** Returns the heading of {@link DocumentRow#type}; empty if there is no such column. */

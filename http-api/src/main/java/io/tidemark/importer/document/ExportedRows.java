@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 final class ExportedRows {
 
   /** The columns that every release writes. */
-  private static final List<String> COLUMNS =
+  static final List<String> COLUMNS =
       List.of("id", "ref", "transaction", "series", "period", "date", "state", "issued_at", "by");
 
   private static final Pattern DATE = Pattern.compile("|\\d{4}-\\d\\d-\\d\\d(?:T\\d\\d)?");
@@ -40,7 +40,7 @@ final class ExportedRows {
   /** Returns the reader for a file that has all columns of an export, or else null. */
   static @Nullable ExportedRows of(ChosenColumns columns) {
     List<String> headings = columns.header().headings().stream().map(Cells::folded).toList();
-    return (headings.containsAll(COLUMNS)
+    return (columns.header().isExport()
             && columns.positions().keySet().stream()
                 .allMatch(column -> columns.heading(column).equalsIgnoreCase(column.toString())))
         ? new ExportedRows(headings, columns)

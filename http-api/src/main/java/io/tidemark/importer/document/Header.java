@@ -80,8 +80,7 @@ record Header(Table table, int number, List<String> headings, List<TableRow> tit
                     ids.fitsExactly(cell)
                         && IdFormat.hasDigit(cell)
                         && (cells.size() == 1 || !CopiedText.isDigits(cell)));
-        List<String> headings =
-            IntStream.rangeClosed(1, width).mapToObj(i -> "column " + i).toList();
+        List<String> headings = IntStream.range(0, width).mapToObj(Header::numbered).toList();
         header = hasId ? new Header(table, 0, headings, List.of(), 0) : null;
       }
     }
@@ -90,6 +89,20 @@ record Header(Table table, int number, List<String> headings, List<TableRow> tit
 
   boolean isMissing() {
     return number == 0;
+  }
+
+  /** Returns whether the table has all columns of Tidemark's own export. */
+  boolean isExport() {
+    return headings.stream().map(Cells::folded).toList().containsAll(ExportedRows.COLUMNS);
+  }
+
+  /** Returns what options call a column: its heading, or else its number. */
+  String name(int position) {
+    return headings.get(position).isEmpty() ? numbered(position) : headings.get(position);
+  }
+
+  private static String numbered(int position) {
+    return "column " + (position + 1);
   }
 
   /** Returns whether this row may be a document that only has more words than the others. */
@@ -123,10 +136,14 @@ record Header(Table table, int number, List<String> headings, List<TableRow> tit
     return cell.chars().anyMatch(Character::isLetter) ? 1 : 0;
   }
 
-  /** Returns the position of the column with this heading, or -1. */
+  /** Returns the position of the column with this {@linkplain #name name}, or -1. */
   int find(String heading) {
     String folded = Cells.folded(Cells.text(heading));
-    List<Integer> found = positions(each -> Cells.folded(each).equals(folded));
+    List<Integer> found =
+        IntStream.range(0, headings.size())
+            .filter(i -> Cells.folded(name(i)).equals(folded))
+            .boxed()
+            .toList();
     if (found.size() > 1) {
       throw new UnreadableFileException(
           "has two columns named '%s'; rename or remove one".formatted(heading));
@@ -159,9 +176,7 @@ record Header(Table table, int number, List<String> headings, List<TableRow> tit
   }
 
   String quoted(List<Integer> positions) {
-    return positions.stream()
-        .map(i -> "'" + headings.get(i) + "'")
-        .collect(Collectors.joining(", "));
+    return positions.stream().map(i -> "'" + name(i) + "'").collect(Collectors.joining(", "));
   }
 
   /** Reads the rows below the header. The caller closes the stream. */

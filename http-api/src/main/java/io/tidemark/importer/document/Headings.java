@@ -15,8 +15,6 @@ enum Headings {
       belegfeld 1, (?:(?:n|no|nr|num|numero?) )?(?:d[aei] )?(?:factur[ea]|fatt?ura|faktury)
       """),
   NUMBER("number, num, no, nr, n, nummer, numero?, folio, (?:inv|invoice|piece) ref"),
-  /** May be the document's number, or that of its payment. */
-  RECEIPT_NUMBER("receipt ?(?:number|no|nr|num|id)?"),
   KEY("(?:invoice |document )?id"),
   DOCUMENT_DATE(
       """
@@ -54,7 +52,7 @@ enum Headings {
       journal(?: code)?,
       (?:beleg|faktura|rechnungs)?(?:art|typ), tipo(?: de)?(?: documento)?, diario, dagboek
       """),
-  /** Numbers that are never a document's. */
+  /** Amounts, and the numbers of other things. */
   OTHER_NUMBER(
       """
       .*(?:amount|total|balance|price|quantity|betrag|umsatz|konto|montant|importe|phone).*,
@@ -95,12 +93,26 @@ enum Headings {
             .anyMatch(kind -> kind.pattern.matcher(words).matches());
   }
 
+  static boolean isNumber(String heading) {
+    return Stream.of(DOCUMENT_NUMBER, NUMBER, KEY).anyMatch(kind -> kind.includes(heading));
+  }
+
+  static boolean isInvoiceNumber(String heading) {
+    return isNumber(heading) && mentionsInvoice(heading);
+  }
+
+  /** Returns whether a column is about amounts, dates or other things that resemble IDs. */
+  static boolean isOtherValue(String heading) {
+    return Stream.of(OTHER_NUMBER, CANCELLATION, DOCUMENT_DATE, DATE, BOOKING_DATE)
+        .anyMatch(kind -> kind.includes(heading));
+  }
+
   /** Tells "Invoice date" from "Billing date". */
   static boolean mentionsInvoice(String heading) {
     return INVOICE.matcher(words(heading)).find();
   }
 
-  /** Returns whether a {@link #KEY} or a {@link #STATUS} says that it is the document's. */
+  /** Returns whether a {@link #STATUS} says that it is the document's. */
   static boolean hasPrefix(String heading) {
     return PREFIX.matcher(words(heading)).lookingAt();
   }

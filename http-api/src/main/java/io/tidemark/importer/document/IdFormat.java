@@ -2,6 +2,7 @@ package io.tidemark.importer.document;
 
 import io.tidemark.http.api.namespace.Namespace;
 import io.tidemark.importer.table.UnreadableFileException;
+import io.tidemark.layout.CopiedText;
 import io.tidemark.period.Recurrence;
 import io.tidemark.period.Reset;
 import io.tidemark.period.YearStart;
@@ -13,7 +14,6 @@ import io.tidemark.template.UnreadableIdException;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -24,54 +24,36 @@ import org.jspecify.annotations.Nullable;
 public final class IdFormat {
 
   /** UUIDs, ULIDs and the like. */
-  private static final Pattern TOKEN = Pattern.compile("\\{?[\\w:-]{20,100}}?");
+  private static final Pattern TOKEN = Pattern.compile("(?i:urn:uuid:)?\\{?[\\w-]{20,100}}?");
 
   private static final Pattern UUID_DECORATION = Pattern.compile("(?i)^urn:uuid:|[-{}]");
   private static final int UUID_DIGITS = 32;
 
   private final String kind;
 
+  /** The current one; empty if there is none. */
+  private final List<Template> templates;
+
   /** Null if the IDs are neither templated nor numbers. */
   private final @Nullable TypedIds typed;
-
-  /** The distance between consecutive IDs; 0 if their text doesn't show their order. */
-  private final long step;
-
-  /** Whether the template has letters of its own, as in INV-0031. */
-  private final boolean hasFixedLetters;
 
   /** Each row asks several questions about its ID. */
   private String latestText = "";
 
   private Optional<TypedIds.Match> latestMatch = Optional.empty();
 
-  private IdFormat(String kind, @Nullable TypedIds typed, long step, boolean hasFixedLetters) {
+  private IdFormat(String kind, List<Template> templates) {
     this.kind = kind;
-    this.typed = typed;
-    this.step = step;
-    this.hasFixedLetters = hasFixedLetters;
+    this.templates = templates;
+    this.typed =
+        (kind.equals("sequence") || kind.startsWith("snowflake"))
+            ? new TypedIds(templates, _ -> Optional.empty())
+            : null;
   }
 
   /** Returns the format of a namespace's IDs. */
   public static IdFormat of(Namespace namespace) {
-    String kind = namespace.kind();
-    return new IdFormat(
-        kind,
-        (kind.equals("sequence") || kind.startsWith("snowflake"))
-            ? new TypedIds(templates(namespace.sequence()), _ -> Optional.empty())
-            : null,
-        (kind.equals("sequence") && !isOpaque(namespace)) ? step(namespace.sequence()) : 0,
-        hasFixedLetters(namespace.sequence()));
-  }
-
-  private static boolean hasFixedLetters(Namespace.@Nullable SequenceSettings rule) {
-    String template = rule == null ? null : rule.template();
-    return template != null
-        && template.replaceAll("\\{[^}]*}", "").chars().anyMatch(Character::isLetter);
-  }
-
-  private static long step(Namespace.@Nullable SequenceSettings rule) {
-    return (rule == null || rule.step() == null) ? 1 : rule.step();
+    return new IdFormat(namespace.kind(), templates(namespace.sequence()));
   }
 
   /** Returns whether a namespace prints its values in a secret order. */
@@ -103,24 +85,20 @@ public final class IdFormat {
     return typed == null ? TOKEN.matcher(text).matches() : match(text).isPresent();
   }
 
+  /** Refuses other texts much faster than {@link #fits}, which tries their spellings. */
   boolean fitsExactly(String text) {
-    return typed == null ? fits(text) : match(text).filter(id -> id.id().equals(text)).isPresent();
-  }
-
-  /** Returns whether the text is an ID that no order or other number would resemble by chance. */
-  boolean isUnmistakable(String text) {
-    return hasFixedLetters && fitsExactly(text);
+    if (typed == null) {
+      return fits(text);
+    }
+    return (templates.isEmpty()
+            ? CopiedText.isDigits(text)
+            : templates.getFirst().read(text).isPresent())
+        && match(text).filter(id -> id.id().equals(text)).isPresent();
   }
 
   /** Returns the period, series and date that the ID prints. */
   public Optional<PrintedId> read(String text) {
     return match(text).map(TypedIds.Match::printed);
-  }
-
-  /** Returns a number that is one higher for the next ID; empty if the text doesn't show one. */
-  OptionalLong ordinal(String text) {
-    Optional<PrintedId> id = step == 0 ? Optional.empty() : read(text);
-    return id.isPresent() ? OptionalLong.of(id.get().number() / step) : OptionalLong.empty();
   }
 
   /** Returns the ID as the template prints it, or else the text. */

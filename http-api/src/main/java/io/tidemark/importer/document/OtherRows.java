@@ -18,6 +18,7 @@ final class OtherRows {
   static final Pattern STAMP = Pattern.compile("\\d{4}-\\d\\d-\\d\\d|\\d\\d?[./]\\d\\d?[./]\\d{4}");
 
   private final ChosenColumns columns;
+  private final FileOptions options;
   private final IdFormat ids;
   private final DateColumn dates;
   private final FileFindings findings;
@@ -31,8 +32,14 @@ final class OtherRows {
   private int idCount;
   private boolean isPreviousDated;
 
-  OtherRows(ChosenColumns columns, IdFormat ids, DateColumn dates, FileFindings findings) {
+  OtherRows(
+      ChosenColumns columns,
+      FileOptions options,
+      IdFormat ids,
+      DateColumn dates,
+      FileFindings findings) {
     this.columns = columns;
+    this.options = options;
     this.ids = ids;
     this.dates = dates;
     this.findings = findings;
@@ -173,7 +180,8 @@ final class OtherRows {
   }
 
   private @Nullable SkipReason withoutId(TableRow row, String id, boolean isDated) {
-    if (Vocabulary.isDraft(columns.text(row, Column.STATE)) || Vocabulary.isDraft(id)) {
+    if (!isDeclaredDocument(row)
+        && (Vocabulary.isDraft(columns.text(row, Column.STATE)) || Vocabulary.isDraft(id))) {
       return SkipReason.DRAFT;
     }
     boolean isAlone = row.filled().size() == 1;
@@ -199,8 +207,16 @@ final class OtherRows {
     return (isAlone && !row.text(0).isEmpty()) ? SkipReason.TEXT : SkipReason.NO_NUMBER;
   }
 
+  /** Returns whether the user has said that rows with this status are issued or cancelled. */
+  private boolean isDeclaredDocument(TableRow row) {
+    String status = columns.text(row, Column.STATE);
+    RowState answer = status.isEmpty() ? null : options.stateOf(status);
+    return answer != null && answer != RowState.SKIP;
+  }
+
   private boolean hasFields(TableRow row) {
-    return Vocabulary.isStatus(columns.text(row, Column.STATE))
+    return isDeclaredDocument(row)
+        || Vocabulary.isStatus(columns.text(row, Column.STATE))
         || (columns.position(Column.REF) != columns.position(Column.ID)
             && !columns.text(row, Column.REF).isEmpty());
   }

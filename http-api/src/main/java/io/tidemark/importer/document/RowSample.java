@@ -5,11 +5,10 @@ import io.tidemark.importer.table.TableRow;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.Iterator;
 import java.util.List;
-import java.util.Set;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The first rows that {@code --where} keeps, and access to the rest. */
@@ -72,15 +71,25 @@ final class RowSample {
     }
   }
 
-  /** Returns those of the columns that have such a cell, if the table is longer than the sample. */
-  Set<Integer> matchingLater(List<Integer> positions, Predicate<String> test) {
-    if (isComplete || positions.isEmpty()) {
-      return Set.of();
-    }
+  /**
+   * Returns the positions of the columns that have an ID in any row of the table. Trying spellings
+   * is slow, so after a column's first cells with digits, only an ID as it is printed counts.
+   */
+  List<Integer> columnsWith(IdFormat ids) {
+    BitSet found = new BitSet();
+    int[] tried = new int[header.headings().size()];
     try (Stream<TableRow> all = wholeTable()) {
-      return all.flatMap(row -> positions.stream().filter(i -> test.test(row.text(i))))
-          .collect(Collectors.toSet());
+      all.forEach(row -> {
+        for (int i = 0; i < Math.min(tried.length, row.cells().size()); i++) {
+          String cell = found.get(i) ? "" : row.text(i);
+          boolean isLenient = IdFormat.hasDigit(cell) && tried[i]++ < ROWS_MAX;
+          if (isLenient ? ids.fits(cell) : ids.fitsExactly(cell)) {
+            found.set(i);
+          }
+        }
+      });
     }
+    return found.stream().boxed().toList();
   }
 
   /** The caller closes the stream. */

@@ -51,7 +51,7 @@ final class SheetChoice {
       best = Header.ofBareList(candidates, ids).orElse(best);
     }
     if (best == null) {
-      throw ColumnChoice.noHeader();
+      throw IdColumn.noHeader();
     }
     Header chosen = firstWithIds == null ? best : firstWithIds;
     Objects.requireNonNull(documents.get(chosen.table())).requireNoneAbove(chosen);

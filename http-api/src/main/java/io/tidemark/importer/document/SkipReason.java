@@ -3,7 +3,7 @@ package io.tidemark.importer.document;
 /** Why a row is not a document of its own. */
 public enum SkipReason {
   NO_NUMBER("no number"),
-  DRAFT("a draft without a number"),
+  DRAFT("a draft without a valid number"),
   LINE_ITEM("a further row of a document"),
   TOTAL("a total"),
   TEXT("a title, note or footer"),

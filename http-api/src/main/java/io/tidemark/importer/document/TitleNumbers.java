@@ -13,6 +13,7 @@ import java.util.stream.Stream;
  */
 record TitleNumbers(RowSample table, int idColumn, IdFormat ids) {
 
+  private static final Pattern COUNT = Pattern.compile("[1-9]\\d{0,17}");
   private static final Pattern MONTH = Pattern.compile("0?[1-9]|1[0-2]");
   private static final Pattern YEAR = Pattern.compile("20\\d\\d");
 
@@ -103,7 +104,7 @@ record TitleNumbers(RowSample table, int idColumn, IdFormat ids) {
         .allMatch(cell ->
             (cell.mayBeCount() || cell.mayBeFilter())
                 && (cell.text().equals("0")
-                    || (ColumnCandidates.isCounter(cell.text()) && !adjoinsTable(cell.text()))))) {
+                    || (COUNT.matcher(cell.text()).matches() && !adjoinsTable(cell.text()))))) {
       return false;
     }
     try (Stream<TableRow> rows = table.wholeTable()) {

@@ -45,6 +45,19 @@ final class ServerErrorLogTest {
   }
 
   @Test
+  void theNameOfASeriesIsHidden() {
+    log.log(
+        Problem.unavailable(Code.NO_QUORUM, "why"),
+        "DELETE",
+        "/v1/namespaces/a/series/ann",
+        "r",
+        null);
+
+    assertEquals(
+        List.of("refused DELETE /v1/namespaces/a/series/(hidden) with 503 no_quorum: why"), lines);
+  }
+
+  @Test
   void clientErrorsAndErrorsLoggedWithTheirCauseAreSkipped() {
     for (Code code : List.of(Code.SEQUENCE_EXHAUSTED, Code.RULE_FROZEN, Code.NAMESPACE_NOT_FOUND)) {
       assertFalse(ServerErrorLog.isServerError(code), code::name);

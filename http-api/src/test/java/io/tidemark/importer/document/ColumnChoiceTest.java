@@ -5,22 +5,19 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.tidemark.http.api.file.SuggestedOption;
-import io.tidemark.importer.table.UnreadableFileException;
 import java.util.List;
-import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** The order of a file's columns never decides what is imported. */
 final class ColumnChoiceTest {
 
   /** Returns the file whose rows are separated by slashes, and its mirror image. */
-  private static List<String> inBothOrders(String rows) {
+  static List<String> inBothOrders(String rows) {
     String text = rows.replace(" / ", "\n");
     return List.of(
         text,
@@ -30,12 +27,7 @@ final class ColumnChoiceTest {
   }
 
   private static List<String> answers(String text, String... options) throws Exception {
-    SuggestedOption question;
-    try {
-      question = ReadFile.of(PLAIN, text, options).findings().remedies().getFirst();
-    } catch (UnreadableFileException e) {
-      question = e.remedy().getFirst();
-    }
+    SuggestedOption question = ReadFile.of(PLAIN, text, options).findings().remedies().getFirst();
     assertTrue(question.needsAnswer());
     return Stream.concat(Stream.of(question.value()), question.alternatives().stream()).toList();
   }
@@ -53,12 +45,8 @@ final class ColumnChoiceTest {
           No,Statut de la facture / 7,annulée | 7 cancelled
           No,Order status,Payment status / 7,shipped,paid | 7 issued
           No,Order status,Voided / 7,cancelled,yes | 7 cancelled
-          Invoice ID,Invoice number / 9001,7 | 7
-          id,number / 9001,7 | 7
-          id,invoice_number,ref / 7,7,a | 7 a
           No,Date,Order date / 7,2026-01-02,2025-12-30 | 7 2026-01-02
           No,Billing date,Invoice date / 7,2025-12-30,2026-01-02 | 7 2026-01-02
-          Invoice no,Date,Invoice total / 46001,46024,46002 | 46001 2026-01-02
           No,Date,Invoice due date / 7,2026-01-02,2026-02-02 | 7 2026-01-02
           No,created_at,issued_at / 7,2026-01-02 09:00,2.1.2026 10:00 | 7 2026-01-02
           id,ref,date,issued_at / 7,a,2025-12-30,2026-01-02T10:00:00Z | 7 a 2025-12-30
@@ -81,13 +69,7 @@ final class ColumnChoiceTest {
           No,Statut,Statut facture / 7,annulée,payée | state=Statut facture
           id,ref,state,status / 7,a,cancelled,paid | state=status
           No,Plan,Payment / 7,canceled,paid | state=Payment
-          id,invoice_number,ref / 1,501,a | id=invoice_number
-          id,number,ref / 81,501,a | id=number
-          No.,Invoice ID / 52,502 / 51,501 | id=Invoice ID
-          No.,Lasku / 2,502 / 1,501 | id=Lasku
-          Invoice no,Credit note no / 7, / ,8 | id=Invoice no
           No,created_at,issued_at / 7,2025-12-30,2026-01-02 | date=issued_at
-          No,created_at,issued_at / 7,46021.4,46024.4 | date=issued_at
           No,Date,date_invoice / 7,2025-12-30,2026-01-02 | date=date_invoice
           No,Order date,Posting date / 7,2025-12-30,2026-01-02 | date=Posting date
           id,ref,date,invoice_date / 7,a,2025-12-30,2026-01-02 | date=invoice_date
@@ -104,7 +86,6 @@ final class ColumnChoiceTest {
       delimiter = '|',
       textBlock =
           """
-          id,number,ref | #,#,a# | 700,701,b | id=number
           No,Order status,Payment status | #,open,paid | 700,cancelled,paid | state=Payment status
           No,created_at,issued_at | #,2026-01-02,2026-01-02 | 700,2026-01-02,2026-01-03 | date=issued_at
           No,created_at,issued_at | #,2026-01-02,NULL | 700,2026-01-02,2026-01-03 | date=issued_at
@@ -118,6 +99,17 @@ final class ColumnChoiceTest {
 
     assertEquals(List.of(), ReadFile.of(PLAIN, text).problems());
     assertTrue(answers(text + last).contains(answer));
+  }
+
+  @Test
+  void serialNumbersAreDatesOnlyUnderAHeadingOfDates() throws Exception {
+    for (String text : inBothOrders("No,Date,Invoice total / 46001,46024,46002")) {
+      assertEquals(
+          List.of("46001 2026-01-02"), ReadFile.of(PLAIN, text, "column id=No").documents());
+    }
+    for (String text : inBothOrders("No,created_at,issued_at / 7,46021.4,46024.4")) {
+      assertTrue(answers(text, "column id=No").contains("date=issued_at"), text);
+    }
   }
 
   @ParameterizedTest
@@ -189,164 +181,5 @@ final class ColumnChoiceTest {
     ReadFile file = ReadFile.of(PLAIN, "No,Created,Tax point\n7,2025-12-30,2026-01-02");
 
     assertTrue(file.warnings().getFirst().contains("'Tax point'"));
-  }
-
-  /** Returns orders 11 to 20, of which four have an invoice. */
-  private static List<String> orders(String header, String missing) {
-    List<Integer> invoiced = List.of(12, 15, 16, 19);
-    return inBothOrders(
-        IntStream.rangeClosed(11, 20)
-            .mapToObj(order ->
-                order + "," + (invoiced.contains(order) ? 21 + invoiced.indexOf(order) : missing))
-            .collect(Collectors.joining("\n", header + "\n", "")));
-  }
-
-  @ParameterizedTest
-  @ValueSource(
-      strings = {
-        "Invoice ID",
-        "_wcpdf_invoice_number",
-        "Tax invoice no",
-        "Receipt number",
-        "Rechnungs-ID",
-        "Číslo faktury"
-      })
-  void aSparseColumnIsACandidateAndTheColumnOfTheRefsIsNone(String heading) throws Exception {
-    for (String text : orders("Order," + heading, "")) {
-      assertEquals(
-          List.of("21 12", "22 15", "23 16", "24 19"),
-          ReadFile.of(PLAIN, text, "column ref=order").documents());
-    }
-    for (String missing : List.of("", "-", "0", "pending", "NULL")) {
-      for (String text : orders("Order," + heading, missing)) {
-        assertEquals(Set.of("id=Order", "id=" + heading), Set.copyOf(answers(text)), text);
-      }
-    }
-  }
-
-  @ParameterizedTest
-  @CsvSource({
-    "'Number,Tax invoice no', id=Tax invoice no",
-    "'No,Invoice ID', id=Invoice ID",
-    "'id,Lasku', id=Lasku"
-  })
-  void aGeneralHeadingDoesNotHideTheInvoices(String header, String answer) throws Exception {
-    for (String text : orders(header, "")) {
-      assertTrue(answers(text).contains(answer), text);
-    }
-  }
-
-  @ParameterizedTest
-  @CsvSource(
-      delimiter = '|',
-      textBlock =
-          """
-          Order,Lasku / 11, / 12, | ref=Order | id=Order
-          Order,Lasku / 11,L-21 / 12, | transaction=Order | id=Order
-          Order,Invoice no / 11, / 12, | date= | id=Order
-          Order,Invoice ID / 11,INV-21 / 12, | date= | id=Order
-          Number,Lasku / 11,21 / 12, / 13, | ref=Number | id=Lasku id=Number
-          Document,Lasku / 11,21 / 12, / 13, | ref=Document | id=Lasku id=Document
-          Order,PO / 11,507 / 12, / 13, | ref=Order | id=PO id=Order
-          """)
-  void aColumnThatMayHaveOtherNumbersIsAQuestion(String rows, String column, String answers)
-      throws Exception {
-    for (String text : inBothOrders(rows)) {
-      assertEquals(List.of(answers.split(" ")), answers(text, "column " + column), text);
-    }
-  }
-
-  @ParameterizedTest
-  @CsvSource(
-      delimiter = '|',
-      textBlock =
-          """
-          Invoice no,Order / 7,81 | Invoice no
-          Number,Customer / 7,Oak | Number
-          id,Customer / 7,Oak | id
-          Lasku,Viite / 7,7 | Viite
-          """)
-  void theNumbersMayServeAsRefsToo(String rows, String heading) throws Exception {
-    for (String text : inBothOrders(rows)) {
-      assertEquals(List.of("7 7"), ReadFile.of(PLAIN, text, "column ref=" + heading).documents());
-    }
-  }
-
-  @ParameterizedTest
-  @ValueSource(
-      strings = {
-        "Lasku,Asiakas / 1,Oak / 2,1881 / 3,Elm / 4,Ash / 5,Fir",
-        "Lasku,Summa / 1,9.50 / 2,100 / 3,7.25 / 4,1.10 / 5,2.20",
-        "Invoice no,Order / 1, / 2,81 / 3, / 4, / 5,",
-        "Number,Order / 1, / 2,81 / 4, / 5, / 6,",
-        "Number,Invoice year / 7,2026 / 8,2026 / 9,2026 / 10,2026 / 11,2026"
-      })
-  void aFewCellsThatFitAreNoQuestionIfTheEvidenceExcludesThem(String rows) throws Exception {
-    for (String text : inBothOrders(rows)) {
-      assertEquals(5, ReadFile.of(PLAIN, text).documents().size(), text);
-    }
-  }
-
-  @ParameterizedTest
-  @CsvSource({
-    "Invoice ID, PO number",
-    "Receipt number, PO number",
-    "Lasku, PO number",
-    "Invoice ID, Original invoice",
-    "Invoice ID, Receipt number"
-  })
-  void namingTheNumbersForAnotherFieldDoesNotMakeOthersTheIds(String named, String other)
-      throws Exception {
-    for (String text : inBothOrders(named + "," + other + " / 21, / 22,507 / 23, / 24,")) {
-      for (String field : List.of("ref", "transaction")) {
-        assertEquals(
-            Set.of("id=" + named, "id=" + other),
-            Set.copyOf(answers(text, "column " + field + "=" + named)),
-            text);
-      }
-      assertEquals(
-          List.of("21 21", "22 22", "23 23", "24 24"),
-          ReadFile.of(PLAIN, text, "column ref=" + named, "column id=" + named).documents());
-    }
-  }
-
-  @Test
-  void aTemplateWithLettersTellsItsIdsFromThoseThatTheyName() throws Exception {
-    for (String text : inBothOrders("Name,Origin / F2026-002, / F2026-003,F2025-001")) {
-      assertEquals(
-          List.of("F2026-002 F2026-002", "F2026-003 F2026-003"),
-          ReadFile.of(ReadFile.YEARLY, text, "column ref=Name").documents());
-    }
-  }
-
-  @Test
-  void invoicesThatBeginAfterTheFirstRowsCount() throws Exception {
-    String text =
-        IntStream.range(1_000, 1_600)
-            .mapToObj(order -> order + ",")
-            .collect(Collectors.joining("\n", "Order,Lasku\n", "\n1600,21"));
-
-    assertEquals(List.of("id=Order", "id=Lasku"), answers(text));
-    assertEquals(List.of("id=Lasku", "id=Order"), answers(text, "column ref=Order"));
-    assertEquals(
-        List.of("21 1600"),
-        ReadFile.of(PLAIN, text.replace("Lasku", "Invoice ID"), "column ref=Order").documents());
-  }
-
-  @Test
-  void aQuestionOffersEveryColumnThatFits() throws Exception {
-    assertEquals(
-        List.of("id=factura_id", "id=plazo"),
-        answers("plazo,factura_id\n30,1\n30,2" + "\n30,".repeat(9)));
-    assertEquals(
-        List.of("id=Invoice no", "id=Document no", "id=Order"),
-        answers("Order,Invoice no,Document no\n81,7,9"));
-  }
-
-  @Test
-  void aConstantRecordTypeIsTheLastAnswer() throws Exception {
-    assertEquals(
-        List.of("id=Nº NFS-e", "id=Tipo de Registro"),
-        answers("Tipo de Registro;Nº NFS-e\n2;1\n2;2\n2;3"));
   }
 }

@@ -26,7 +26,8 @@ class DocumentFileTest {
   }
 
   private static ReadFile dates(String... dates) throws Exception {
-    return read("id|ref|date\n1|a|" + String.join("\n1|a|", dates));
+    return read(
+        ("id|ref|date\n1|a|" + String.join("\n1|a|", dates)).getBytes(UTF_8), "column id=id");
   }
 
   @ParameterizedTest
@@ -37,7 +38,7 @@ class DocumentFileTest {
         "id\tref\r0001\tGröße\r",
         "id|ref\n 0001 | \"Größe\" |\n",
         "sep=:\nid:ref\n0001:Größe\n",
-        "\"Invoices, 2026\n\nas of today;;\n\"id\";\"ref\";\"Net\n(EUR)\"\n0001;Größe;1\n",
+        "\"Invoices, 2026\n\nas of today;;\n\"id\";\"ref\";\"Net\n(EUR)\"\n0001;Größe;1,50\n",
         "\ufeffid,ref\n\"=\"\"0001\"\"\",=\"Grö\"&\"ße\"\n\ufeffid,ref\n",
         ",id,ref,date,state\n,0001\u00a0,Größe,NULL\n"
       })
@@ -178,13 +179,13 @@ id,ref,state
     assertTrue(read(text).warnings().getFirst().contains("ignored columns ('Flag')"));
     assertEquals(List.of(), read(text.getBytes(UTF_8), "column state=").warnings());
     assertEquals(List.of(), read("id,ref,\n1,a,").warnings());
-    assertEquals(List.of(), read("id,ref,date,state,net\n1,a,,,5").warnings());
+    assertEquals(List.of(), read("id,ref,date,state,net\n1,a,,,5.50").warnings());
   }
 
   @Test
   void aDamagedFileIsReadOrRefusedWithoutACrash() throws Exception {
     byte[] sample =
-        "sep=;\nid;ref;date;state\n=\"1\";\"a;b\";1/2/26 3:04 pm +01:00;issued\n2;ö;5 Jan 2026;\n3;c;46054;"
+        "sep=;\nid;ref;date;state\n=\"1\";\"a;b\";1/2/26 3:04 pm +01:00;issued\n2;ö;5 Jan 2026;\n3;c;46054.5;"
             .getBytes(UTF_8);
     Random random = new Random(41);
     int read = 0;

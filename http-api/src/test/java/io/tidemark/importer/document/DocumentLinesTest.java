@@ -126,10 +126,10 @@ final class DocumentLinesTest {
       strings = {
         "select date, id, total from invoices\nid,ref\n101,a\n",
         "Report,Invoice\nYear,2026\nid,ref\n101,a\n",
-        "No.,Details,,Buyer,Value\n,Invoice no,Invoice date,,\n1,101,2026-01-15,Acme,5\n",
-        "Invoice,From,2026-01-01,To,2026-12-31\n,id,ref\n0,101,a\n",
-        "Report,Type,Invoice\nInvoice no,Date,2026\n101,2026-01-15,5\n",
-        "Invoice\n,id,ref\n0,101,a\n"
+        "No.,Details,,Buyer,Value\n,Invoice no,Invoice date,,\na),101,2026-01-15,Acme,5.50\n",
+        "Invoice,From,2026-01-01,To,2026-12-31\n,id,ref\nx,101,a\n",
+        "Report,Type,Invoice\nInvoice no,Date,2026\n101,2026-01-15,5.50\n",
+        "Invoice\n,id,ref\nx,101,a\n"
       })
   void aTitleWithTheHeadingOfIdsDoesNotHideTheHeader(String text) throws Exception {
     assertEquals(List.of("101"), ids(text));

@@ -159,6 +159,22 @@ final class ExportedRowsTest {
   }
 
   @Test
+  void onlyTheStateOfAnExportSaysThatADocumentIsCancelled() throws Exception {
+    String export =
+        HEADER.strip()
+            + ",corrected_by\n"
+            + "1,cancel-7,,STORNO,,2026-01-05,issued,2026-01-05T10:00:00Z,void-job,2 (cancelled)";
+    String edited = "id,ref,date,state,corrected_by\n1,a,2026-01-05,issued,CN-2 (cancelled)";
+
+    for (ReadFile file :
+        List.of(read(export), ReadFile.of(ReadFile.PLAIN, export, "column ref="), read(edited))) {
+      assertEquals(List.of("issued"), file.rows().stream().map(DocumentRow::state).toList());
+      assertEquals(List.of(), file.warnings());
+    }
+    assertTrue(read(export.replace("corrected_by", "Memo")).warnings().getFirst().contains("Memo"));
+  }
+
+  @Test
   void aRefThatLooksLikeAHeaderStaysARef() throws Exception {
     String ref = ";id;ref;date;number;status;type;";
     assertEquals(List.of(ref), refs(read(HEADER + "1," + ref + "," + REST)));

@@ -29,7 +29,7 @@ final class ForeignLayoutsTest {
             """
             id,Due Date,Name,Reference,InvoiceDate,State,Status
             x1,2026-04-01,F2026-001,,2026-03-01,TX,Paid
-            x2,2026-04-02,F2026-002,F2026-001,2026-03-02,NY,VOID
+            x2,2026-04-02,F2026-002,SO-17,2026-03-02,NY,VOID
             """);
 
     assertEquals(
@@ -37,21 +37,6 @@ final class ForeignLayoutsTest {
         file.findings().layout().columns());
     assertEquals(
         List.of("F2026-001 2026-03-01 issued", "F2026-002 2026-03-02 cancelled"), file.documents());
-  }
-
-  @Test
-  void numbersOfAnotherTemplateAreNotPassedOverForAnEmptyColumn() throws Exception {
-    assertEquals(List.of("X-1"), ReadFile.of(YEARLY, "Document,Number\n,X-1").documents());
-  }
-
-  @Test
-  void twoColumnsThatFitAreAQuestion() {
-    UnreadableFileException refusal =
-        assertThrows(
-            UnreadableFileException.class,
-            () -> ReadFile.of(PLAIN, "Ours,Theirs,Amount\n71,81,5\n72,82,6"));
-
-    assertEquals(List.of("id=Theirs"), refusal.remedy().getFirst().alternatives());
   }
 
   @Test
@@ -69,7 +54,10 @@ final class ForeignLayoutsTest {
   @ValueSource(strings = {"Overall Total,2,,", "Oak Total,2,,", ",203,,Total", ",2,,30"})
   void aCountOrSumOfPlainNumbersIsNoDocument(String total) throws Exception {
     ReadFile file =
-        ReadFile.of(PLAIN, "Name,Number,Date,Net\nOak,101,1.3.2026,\nOak,102,1.3.2026,\n" + total);
+        ReadFile.of(
+            PLAIN,
+            "Name,Number,Date,Net\nOak,101,1.3.2026,\nOak,102,1.3.2026,\n" + total,
+            "column id=Number");
 
     assertEquals(Map.of("total", 1), file.skipped());
   }
@@ -239,9 +227,10 @@ final class ForeignLayoutsTest {
         ReadFile.of(fiscal, "Nr;Datum\nF2025-001;" + date).documents());
     assertEquals(
         List.of("1 2024-02-03"),
-        ReadFile.of(PLAIN, "X;20240101;20240331\nNr;Datum\n1;" + date).documents());
+        ReadFile.of(PLAIN, "X;20240101;20240331\nNr;Datum\n1;" + date, "column id=Nr").documents());
     assertEquals(
-        List.of("year 2023"), ReadFile.of(PLAIN, "Journal 2023\nNr;Datum\n1;" + date).remedies());
+        List.of("year 2023"),
+        ReadFile.of(PLAIN, "Journal 2023\nNr;Datum\n1;" + date, "column id=Nr").remedies());
   }
 
   @Test

@@ -12,9 +12,11 @@ import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Random;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** What the reader asks instead of guessing, and how it takes the answers. */
@@ -32,7 +34,10 @@ final class QuestionsTest {
       List.of("true|WAAR|Sí|x|Void|ИСТИНА|是|sent twice|2026-03-20|20.3.26|46101".split("\\|"));
 
   private static ReadFile read(String text, String... options) throws IOException {
-    return ReadFile.of(PLAIN, text, options);
+    return ReadFile.of(
+        PLAIN,
+        text,
+        Stream.concat(Stream.of("column id=No"), Stream.of(options)).toArray(String[]::new));
   }
 
   private static List<String> cancelled(ReadFile file) {
@@ -201,7 +206,28 @@ final class QuestionsTest {
                 Collectors.joining(
                     "\n", "id,ref,transaction,series,period,date,state,issued_at,by\n", ""));
 
-    assertEquals(4, read(text).documents().size());
+    assertEquals(4, ReadFile.of(PLAIN, text).documents().size());
+  }
+
+  @Test
+  void aDraftThatCountsAsADocumentIsCheckedWhateverItsNumber() throws Exception {
+    String text = "No,Status,Name\n1,paid,Oak\nD-2,Draft,Elm\nDraft 3,Draft,Ash\n,Draft,Fir";
+
+    assertEquals(Map.of("draft", 3), read(text).skipped());
+    assertEquals(Map.of("draft", 3), read(text, "state Draft=skip").skipped());
+    for (String state : List.of("issued", "cancelled")) {
+      ReadFile file = read(text, "state Draft=" + state);
+
+      assertEquals(List.of("1 issued", "D-2 " + state, "Draft 3 " + state), file.documents());
+      assertTrue(file.warnings().getLast().startsWith("row 5 has no number"));
+    }
+  }
+
+  @Test
+  void aRowWithAStatusThatTheUserHasExplainedIsNoNote() throws Exception {
+    assertEquals(
+        List.of("1 issued", "Rechnung 2 issued"),
+        read("No,Status\n1,paid\nRechnung 2,Shelved", "state Shelved=issued").documents());
   }
 
   @Test

@@ -91,7 +91,8 @@ final class WorkbookTest {
         "0|1.2345678901234567E+18|1.23457E+18"
       })
   void aNumberIsReadAsItsFormatSpellsIt(String format, String value, String id) throws Exception {
-    ReadFile file = read(parts(format, SHEET.replace(">17<", ">" + value + "<")));
+    ReadFile file =
+        read(parts(format, SHEET.replace(">17<", ">" + value + "<")), "column id=Number");
 
     assertEquals(List.of(id + " 2026-03-01"), file.documents());
     assertEquals(5, file.rows().getFirst().row());

@@ -136,7 +136,8 @@ final class ReconciliationTest {
       throws Exception {
     for (int rowsInMemoryMax : List.of(1, 10)) {
       try (Reconciliation reconciliation = open(rows.replace(' ', '\n'), rowsInMemoryMax)) {
-        ReconciliationReport report = reconciliation.run(FileOptions.NONE, ALL);
+        ReconciliationReport report =
+            reconciliation.run(FileOptions.NONE.with("column", "id=id"), ALL);
         assertEquals(List.of(), report.problems());
         assertEquals(
             expected,
@@ -186,6 +187,6 @@ final class ReconciliationTest {
 
     assertEquals(
         List.of(1L, List.of(), List.of(), List.of()),
-        reconcile("Customer,Ticket\nOak,019B76DAA8007ABC8DEF0123456789AB", ALL, 10));
+        reconcile("Seen,Ticket\n2026-01-01T10:00:00Z,019B76DAA8007ABC8DEF0123456789AB", ALL, 10));
   }
 }

@@ -33,6 +33,12 @@ public final class Exits implements Checker {
   /** A signal caused by structural corruption of the live store. */
   private static final Set<Integer> OF_DAMAGE = Set.of(134, 135, 139);
 
+  /** The live store is corrupt. */
+  private static final int STORE_FAILED = 73;
+
+  /** The node refused to start because its files were stale. */
+  private static final int CONFLICT = 6;
+
   private final Verdict.Findings findings = new Verdict.Findings("exits");
   private final TreeMap<Integer, Integer> counts = new TreeMap<>();
   private final TreeMap<String, Integer> byFault = new TreeMap<>();
@@ -54,7 +60,7 @@ public final class Exits implements Checker {
     String fault = operation.value().path("fault").asString();
     byFault.merge(fault, 1, Integer::sum);
     slowestMillis.merge(fault, operation.value().path("after_millis").asLong(), Math::max);
-    if (!reasons(fault).contains(code) && !(damaged && isOfDamage(code))) {
+    if (!reasons(fault).contains(code) && !(damaged && isOfDamage(fault, code))) {
       findings.violation(
           "%s ended with exit code %d under %s in operation %d: %s"
               .formatted(
@@ -79,8 +85,13 @@ public final class Exits implements Checker {
     };
   }
 
-  private static boolean isOfDamage(int code) {
-    return OF_OTHER_FILES.contains(code) || REFUSED.contains(code) || OF_DAMAGE.contains(code);
+  private static boolean isOfDamage(String fault, int code) {
+    return switch (fault) {
+      case "outdated-page" -> code == STORE_FAILED;
+      case "older-volume" -> code == CONFLICT || OF_AN_OLDER_DISK.contains(code);
+      default ->
+          OF_OTHER_FILES.contains(code) || REFUSED.contains(code) || OF_DAMAGE.contains(code);
+    };
   }
 
   @Override

@@ -484,8 +484,13 @@ public final class Node {
    * Deletes all of the node's data, and its record of the cluster, as a new machine has neither.
    */
   public void wipe() {
-    removeBelow(dataDir);
+    wipeData();
     removeBelow(stateHome());
+  }
+
+  /** Empties the data directory, and keeps what the node has recorded outside it. */
+  public void wipeData() {
+    removeBelow(dataDir);
   }
 
   /** Deletes the contents of a directory. */

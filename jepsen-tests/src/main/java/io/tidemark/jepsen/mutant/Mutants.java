@@ -91,8 +91,8 @@ public final class Mutants {
             List.of(
                 new Edit(
                     CORE + "state/EntryIdempotencyRecords.java",
-                    "return added.put(key, record);",
-                    "return added.get(key);"))),
+                    "last = added.put(key, record);",
+                    "last = added.get(key);"))),
         new Mutant(
             "attempt-ignored",
             "documents",
@@ -177,8 +177,8 @@ public final class Mutants {
             List.of(
                 new Edit(
                     ISSUE + "IdGenerators.java",
-                    "new MonotonicGenerator(",
-                    "new RangeGenerator("))),
+                    "new MonotonicGenerator(namespace, rule, calendar.get(), context, busy)",
+                    "new RangeGenerator(namespace, rule, calendar.get(), context)"))),
         new Mutant(
             "raft-call-id-used-twice",
             "monotonic",

@@ -38,6 +38,7 @@ final class CorruptionFaults {
             Stream.of(
                 new Fault("flip-store", Need.REJOIN, CorruptionFaults::flipStore),
                 new Fault("truncate-store", Need.REJOIN, CorruptionFaults::truncateStore),
+                new Fault(OutdatedPage.NAME, Need.REJOIN, OutdatedPage::inject),
                 truncate(DataFiles.LOG),
                 truncate(DataFiles.SNAPSHOT),
                 tear(DataFiles.LOG),

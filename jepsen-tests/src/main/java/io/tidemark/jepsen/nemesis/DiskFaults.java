@@ -30,6 +30,7 @@ final class DiskFaults {
         new Fault("lose-snapshots", Need.REJOIN, DiskFaults::loseSnapshots),
         new Fault("wipe-follower", Need.REJOIN, DiskFaults::wipe),
         new Fault("older-disk", Need.REJOIN, DiskFaults::older),
+        new Fault("older-volume", Need.REJOIN, DiskFaults::olderVolume),
         new Fault("wipe-two", Need.REWIND, DiskFaults::wipeTwo),
         new Fault("power-cut", Need.POWER, DiskFaults::powerCut),
         new Fault("power-cut-all", Need.POWER, DiskFaults::powerCutAll));
@@ -72,9 +73,23 @@ final class DiskFaults {
     return Injection.ofFiles(victim, Duration.ZERO, Injection::nothing, Damage.WITHOUT_CURE);
   }
 
-  /** Rolls a node's disk back to an earlier state. */
+  /** Rolls a node back on a new machine, so that only its peers know better. */
   private static Injection older(Db db, SplittableRandom random) {
     Node victim = Victims.follower(db, random);
+    rollBack(db, victim, victim::wipe);
+    return Injection.ofFiles(victim, Duration.ZERO, Injection::nothing, Damage.WITHOUT_CURE);
+  }
+
+  /** Rolls back a node's data, and keeps its state directory. The node must never serve from it. */
+  private static Injection olderVolume(Db db, SplittableRandom random) {
+    Node victim = Victims.any(db.nodes(), random);
+    rollBack(db, victim, victim::wipeData);
+    return Injection.ofFiles(
+            victim, Duration.ZERO, Injection::nothing, new Damage("older-volume", null, () -> true))
+        .withDetail("path", ".");
+  }
+
+  private static void rollBack(Db db, Node victim, Runnable wipe) {
     Path copy = victim.beside("-older");
     victim.kill();
     victim.copyTo(copy);
@@ -82,11 +97,10 @@ final class DiskFaults {
     Db.await(Db.PATIENCE, victim::isReady);
     Db.pause(AGE);
     victim.kill();
-    victim.wipe();
+    wipe.run();
     Shell.run("cp", "-a", copy + "/.", victim.dataDir().toString());
     victim.assumeFsynced();
     Node.remove(copy);
-    return Injection.ofFiles(victim, Duration.ZERO, Injection::nothing, Damage.WITHOUT_CURE);
   }
 
   private static Injection powerCut(Db db, SplittableRandom random) {

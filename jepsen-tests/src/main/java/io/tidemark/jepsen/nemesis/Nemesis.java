@@ -219,7 +219,7 @@ public final class Nemesis {
 
   private void rejoin(Node node) {
     node.kill();
-    node.wipe();
+    node.wipeData();
     OperatorCommand rejoin =
         OperatorCommand.start(db, "member", "rejoin", node.name(), "--yes", "--wait", "100s");
     db.masterKeys()

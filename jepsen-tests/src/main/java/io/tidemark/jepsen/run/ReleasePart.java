@@ -34,7 +34,7 @@ record ReleasePart(String name, String script) {
       done
       """;
 
-  /** Every tier of Maven's tests. Five parts share them, so that none takes too long to repeat. */
+  /** Every tier of Maven's tests. Six parts share them, so that none takes too long to repeat. */
   private static final String FULL = MAVEN + "-Pfull ";
 
   private static final String ONLY_INTEGRATION_TESTS =
@@ -97,7 +97,9 @@ record ReleasePart(String name, String script) {
         new ReleasePart(
             "unit-tests", FULL + "verify -DskipITs -Daot.skip -DexcludedGroups=release"),
         new ReleasePart(
-            "unit-scenarios", FULL + "test -Dgroups=release -DexcludedGroups=member-changes"),
+            "unit-scenarios",
+            FULL + "test -Dgroups=release -DexcludedGroups=member-changes,flipped-bits"),
+        new ReleasePart("flipped-bits", FULL + "test -Dgroups=flipped-bits"),
         new ReleasePart("member-changes", FULL + "test -Dgroups=member-changes"),
         new ReleasePart(
             "integration-tests", FULL + ONLY_INTEGRATION_TESTS + "-DexcludedGroups=release"),
@@ -115,7 +117,6 @@ record ReleasePart(String name, String script) {
                 + MAVEN
                 + "-pl clients/java -am package -DskipTests; "
                 + "clients/with-tools clients/conformance/run --seed $SEED"),
-        new ReleasePart("boot-4", MAVEN + "-P boot-4 -pl clients/spring-boot-starter -am test"),
         new ReleasePart("docker", BUILD + "docker/test"),
         new ReleasePart("docker-sources", BUILD + "docker/test sources"),
         new ReleasePart("kubernetes-short", KUBERNETES + " short"),

@@ -145,6 +145,7 @@ record ReleaseRun(
             reported("stamps", "compared"),
             reported("stamps", "furthest_ahead_ms")),
         monotonic(),
+        timestamps(),
         crashes(),
         corruption(),
         usual(
@@ -384,7 +385,7 @@ record ReleaseRun(
         atMost("recovery", "without_reservation.kill-leader", 0));
   }
 
-  /** A new leader reserves nothing ahead at first, so the quiet periods are long. */
+  /** A counter takes seconds to become busy, so the periods between faults are long. */
   private static ReleaseRun monotonic() {
     List<String> faults =
         List.of(
@@ -400,9 +401,42 @@ record ReleaseRun(
             "clock-strobe",
             "isolate-leader-outbound",
             "clock-drift");
-    return usual("monotonic", 2 * faults.size(), faults, atLeast("monotonic", "compared", 10_000))
+    return usual(
+            "monotonic",
+            2 * faults.size(),
+            faults,
+            atLeast("monotonic", "compared", 10_000),
+            atLeast("monotonic", "raises", 100),
+            atLeast("monotonic", "busy_spells", faults.size()))
         .of("monotonic", NODES)
         .withCalm(DEMAND_KNOWN);
+  }
+
+  /** Faults that allow a lead come last, so that the others are held to two seconds. */
+  private static ReleaseRun timestamps() {
+    List<String> faults =
+        List.of(
+            "kill-leader",
+            "pause-leader-2s",
+            "isolate-leader",
+            "clock-behind",
+            "pause-leader-15s",
+            "isolate-leader-inbound",
+            "kill-all",
+            "clock-ahead",
+            "clock-strobe",
+            "clock-drift",
+            "restore-backup",
+            "wipe-two");
+    return usual(
+            "timestamp",
+            faults.size(),
+            faults,
+            atLeast("true-time", "compared_with_right_clocks", 10_000),
+            reported("true-time", "ahead_with_right_clocks_ms"),
+            reported("true-time", "ahead_ms"),
+            reported("true-time", "behind_ms"))
+        .of("timestamp", NODES);
   }
 
   /** Power cuts, crashes during a change of members, and each corruption, on one cluster. */

@@ -42,8 +42,8 @@ public final class TestCommand implements Callable<Integer> {
       paramLabel = "NAME",
       description =
           "unique-ids, monotonic, namespaces, ranges, keys, documents, leases, all (of these),"
-              + " refs, holds, changes, membership, backup-restore, orders, receipts or archive"
-              + " (default: ${DEFAULT-VALUE}).")
+              + " refs, timestamp, holds, changes, membership, backup-restore, orders, receipts or"
+              + " archive (default: ${DEFAULT-VALUE}).")
   private String workload = "all";
 
   @Option(

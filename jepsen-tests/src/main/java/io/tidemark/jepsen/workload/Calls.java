@@ -1,8 +1,10 @@
 package io.tidemark.jepsen.workload;
 
 import io.tidemark.jepsen.client.CallResult;
+import io.tidemark.jepsen.client.RedisClient;
 import java.time.LocalDate;
 import java.util.UUID;
+import java.util.function.Function;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
@@ -47,19 +49,34 @@ final class Calls {
 
   /** Requests IDs from a plain sequence with Redis' {@code INCRBY}. */
   static CallResult increment(Session session, String namespace, int count) {
+    return increment(session, namespace, count, redis -> redis.increment(namespace, count));
+  }
+
+  private static CallResult increment(
+      Session session, String line, int count, Function<RedisClient, CallResult> command) {
     return session.call(
         "generate",
-        object().put("line", namespace).put("count", count),
-        _ -> session.lastNode().redis().increment(namespace, count),
+        object().put("line", line).put("count", count),
+        _ -> command.apply(session.lastNode().redis()),
         reply -> {
           if (!reply.isOk()) {
             return null;
           }
-          ObjectNode result = object().put("line", namespace);
+          ObjectNode result = object().put("line", line);
           long last = reply.body().asLong();
           LongStream.rangeClosed(last - count + 1, last).forEach(result.putArray("ids")::add);
           return result;
         });
+  }
+
+  /** Requests IDs from an unprinted series, which the history shows as a line of its own. */
+  static CallResult takeFromSeries(
+      Session session, String namespace, String series, int count, boolean overRedis) {
+    String line = namespace + "/" + series;
+    return overRedis
+        ? increment(session, line, count, redis -> redis.increment(namespace, series, count))
+        : generate(
+            session, line, object().put("namespace", namespace).put("series", series), count);
   }
 
   /** Requests one ID for a new ref. A retry gets another, so that it is never a replay. */

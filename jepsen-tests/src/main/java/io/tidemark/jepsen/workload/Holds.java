@@ -77,11 +77,11 @@ final class Holds implements Workload {
   @Override
   public void finish(Session session) {
     books.forEach((ref, id) -> BOOKED.importOne(session, ref, id));
-    // Refused if there was no restore.
+    // The books are complete, but may have nothing that the backup lacks.
     session.call(
         "resume",
         BOOKED.selector(),
-        client -> client.post(BOOKED.path("/resume"), "{\"after\":[]}"),
+        client -> client.post(BOOKED.path("/resume"), "{\"nothing_else_issued\":true}"),
         reply -> reply.isOk() ? BOOKED.selector() : null);
     BOOKED.auditLine(session);
   }

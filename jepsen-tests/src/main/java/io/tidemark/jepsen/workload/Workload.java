@@ -22,8 +22,13 @@ public interface Workload {
   /** Makes the calls that must precede the first client and the first fault. */
   default void prepare(NodeClient client) {}
 
-  /** Makes one call, chosen with the session's random generator. */
+  /** Makes one call or a few, chosen with the session's random generator. */
   void step(Session session);
+
+  /** Returns the variant that shares its clients with other workloads. */
+  default Workload inMix() {
+    return this;
+  }
 
   /** Makes the final calls, after the last fault has healed and all clients have stopped. */
   default void finish(Session session) {}

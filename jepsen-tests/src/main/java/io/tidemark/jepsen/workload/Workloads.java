@@ -27,6 +27,7 @@ public final class Workloads {
   private static final List<Supplier<Workload>> SEPARATE =
       List.of(
           Documents::ofRefs,
+          Timestamps::new,
           Holds::new,
           Changes::new,
           Membership::new,
@@ -78,6 +79,10 @@ public final class Workloads {
 
   /** Several workloads in turn, each checked by its own checkers. */
   private record Mixed(String name, List<Workload> workloads) implements Workload {
+
+    Mixed {
+      workloads = workloads.stream().map(Workload::inMix).toList();
+    }
 
     @Override
     public boolean archives() {

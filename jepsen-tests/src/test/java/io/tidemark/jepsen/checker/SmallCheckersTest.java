@@ -50,6 +50,11 @@ final class SmallCheckersTest {
     expect(Validity.INVALID, new Exits(), exit(71, "flip-log", true));
     expect(Validity.INVALID, new Exits(), exit(1, "kill-all", false));
     expect(Validity.VALID, new Exits(), exit(1, "flip-log", true));
+    expect(Validity.VALID, new Exits(), exit(73, "outdated-page", true));
+    expect(Validity.INVALID, new Exits(), exit(139, "outdated-page", true));
+    expect(Validity.INVALID, new Exits(), exit(73, "outdated-page", false));
+    expect(Validity.VALID, new Exits(), exit(6, "older-volume", true));
+    expect(Validity.INVALID, new Exits(), exit(74, "older-volume", true));
   }
 
   private static HistoryBuilder exit(int code, String fault, boolean damaged) {

@@ -6,8 +6,10 @@ enum Model {
   RESERVATION("Reservation", "Reservation.cfg", 100_000),
   /** The same with ranges of several values, and fewer messages. */
   RESERVATION_RANGES("Reservation", "ReservationRanges.cfg", 10_000),
-  /** Ordered counters in the leader's memory. */
+  /** Ordered counters in the log and in the leader's memory. */
   COUNTERS("Counters", "Counters.cfg", 10_000),
+  /** The same with SETs and retries, and fewer terms. */
+  COUNTERS_SETS("Counters", "CountersSets.cfg", 10_000),
   /** Windows of worker numbers, and the handover of a number. */
   WORKERS("Windows", "Workers.cfg", 3_000),
   /** Windows on each process's own time line. */

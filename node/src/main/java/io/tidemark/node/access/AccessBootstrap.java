@@ -13,12 +13,11 @@ import io.tidemark.node.log.Proposer;
 import io.tidemark.node.log.StateReader;
 import io.tidemark.node.service.request.Caller;
 import io.tidemark.node.service.request.RequestContext;
+import io.tidemark.node.support.schedule.Attempts;
 import java.nio.file.Path;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -36,16 +35,14 @@ import org.jspecify.annotations.Nullable;
  */
 public final class AccessBootstrap {
 
-  private static final long RETRY_MILLIS = 100;
-
   private final NodeName self;
   private final @Nullable RootKey root;
   private final @Nullable Path file;
   private final Proposer proposer;
   private final StateReader state;
   private final ScheduledExecutorService scheduler;
-  private final CompletableFuture<Void> done = new CompletableFuture<>();
   private final CountDownLatch caughtUp = new CountDownLatch(1);
+  private volatile boolean done;
 
   /**
    * Creates the bootstrap; {@link #start} runs it.
@@ -70,20 +67,17 @@ public final class AccessBootstrap {
 
   /** Returns whether this node has the initial access state, or needs none. */
   public boolean isDone() {
-    return (root == null && file == null)
-        || done.state() == Future.State.SUCCESS
-        || state.read(this::isInitialized);
+    if (!done && ((root == null && file == null) || state.read(this::isInitialized))) {
+      done = true;
+    }
+    return done;
   }
 
   /** Returns what the node waits for until {@link #isDone}. */
   public String waitsFor() {
-    if (root == null) {
-      return "catching up with the log";
-    }
-    return state.read(AccessBootstrap::levelNeeded) == FeatureLevel.ACCESS
-        ? "the root key is installed once all founding nodes have registered"
-        : "the root key is installed once all restored nodes have registered; start any that has"
-            + " 'upgrade: manual' with --upgrade automatic";
+    return root == null
+        ? "catching up with the log"
+        : "the root key is installed once all voters have registered";
   }
 
   /**
@@ -92,8 +86,7 @@ public final class AccessBootstrap {
    */
   public CompletableFuture<Void> start() {
     caughtUp.countDown();
-    attempt();
-    return done;
+    return Attempts.until(this::isDone, this::install, scheduler);
   }
 
   /**
@@ -113,54 +106,24 @@ public final class AccessBootstrap {
     }
   }
 
-  private void attempt() {
-    try {
-      if (isDone()) {
-        done.complete(null);
-      } else if (root != null) {
-        install(root);
-      } else {
-        retry(); // A root key can still arrive before the start is refused.
-      }
-    } catch (RuntimeException e) {
-      done.completeExceptionally(e);
-    }
-  }
-
-  private void install(RootKey key) {
+  /** Without a key, this only waits: one can still arrive before the start is refused. */
+  private CompletableFuture<?> install() {
     // The level rises once every member is registered. Each earlier proposal would add a log entry.
-    if (state.read(view -> view.cluster().featureLevel() < levelNeeded(view))) {
-      retry();
-      return;
+    if (root == null
+        || state.read(view -> view.cluster().featureLevel()) < FeatureLevel.SERVED_MIN) {
+      return CompletableFuture.completedFuture(null);
     }
     RequestContext context =
         state.read(AccessBootstrap::isRestored)
             ? new RequestContext(Caller.ofDisk(self.value()), "")
             : RequestContext.ofNode();
-    var _ =
-        proposer
-            .propose(new AccessCommand.BootstrapAccess(key.id(), key.secret()), context)
-            .whenComplete((_, thrown) -> {
-              if (thrown == null) {
-                retry();
-              } else {
-                done.completeExceptionally(thrown);
-              }
-            });
-  }
-
-  private void retry() {
-    var _ = scheduler.schedule(this::attempt, RETRY_MILLIS, TimeUnit.MILLISECONDS);
+    return proposer.propose(new AccessCommand.BootstrapAccess(root.id(), root.secret()), context);
   }
 
   private boolean isInitialized(View view) {
     return (root != null && isRestored(view))
         ? AccessRecord.of(view).mode() == AccessMode.ENFORCE
         : hasAccessRecord(view);
-  }
-
-  private static int levelNeeded(View view) {
-    return hasAccessRecord(view) ? FeatureLevel.ENFORCED_RESTORES : FeatureLevel.ACCESS;
   }
 
   /** Returns whether the state comes from a backup. */

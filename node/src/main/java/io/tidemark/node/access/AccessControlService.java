@@ -8,18 +8,16 @@ import io.tidemark.access.Grants;
 import io.tidemark.access.NamePattern;
 import io.tidemark.access.Permission;
 import io.tidemark.access.Principal;
+import io.tidemark.access.SecretHash;
 import io.tidemark.core.access.AccessCommand;
 import io.tidemark.core.access.AccessOutcome;
 import io.tidemark.core.access.AccessRecord;
 import io.tidemark.core.access.ApiKeyRecord;
 import io.tidemark.core.access.ClusterRoles;
 import io.tidemark.core.access.KeyOfTenant;
-import io.tidemark.core.access.Restrictions;
-import io.tidemark.core.access.Restrictions.Handout;
-import io.tidemark.core.archive.ArchiveRecord;
 import io.tidemark.core.command.Outcome.Rejected;
 import io.tidemark.core.state.View;
-import io.tidemark.core.value.ClusterSecret;
+import io.tidemark.core.value.FeatureLevel;
 import io.tidemark.core.value.LogPosition;
 import io.tidemark.core.value.NamespaceName;
 import io.tidemark.core.value.NodeName;
@@ -45,6 +43,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** Manages the access mode and API keys through the replicated log. */
@@ -59,7 +58,7 @@ public final class AccessControlService {
   private final ClusterState state;
   private final Authorizer authorizer;
   private final DiskProof proof;
-  private final SecureRandom random;
+  private final NewSecrets secrets;
   private final long holdMillisMax;
   private final InstantSource wall;
 
@@ -84,7 +83,7 @@ public final class AccessControlService {
     this.state = state;
     this.authorizer = authorizer;
     this.proof = proof;
-    this.random = random;
+    this.secrets = new NewSecrets(commands, state, random, this::inForce);
     this.holdMillisMax = holdMillisMax;
     this.wall = wall;
   }
@@ -107,7 +106,7 @@ public final class AccessControlService {
   public Changed<AccessMode> setMode(RequestContext context, AccessMode mode) {
     if (mode != AccessMode.ENFORCE
         && state.ungated().read(AccessRecord::of).mode() == AccessMode.ENFORCE) {
-      handoutsOf(context).requireWithinOwn(Restrictions.NONE, Handout.OPEN_ACCESS);
+      requireCurrentSecret(context.caller());
     }
     var committed =
         commands.untilDecided(
@@ -121,7 +120,7 @@ public final class AccessControlService {
    * @param offered the content of {@link #proofFile}
    */
   public Issued resetRootKey(RequestContext context, String offered) {
-    ApiKeyGenerator generator = keyGenerator();
+    AccessKeyId id = secrets.newKeyId();
     try {
       if (!proof.take(offered)) {
         throw ProblemException.refused(
@@ -132,9 +131,8 @@ public final class AccessControlService {
     } catch (IOException e) {
       throw new UncheckedIOException("the proof in the data directory can't be written", e);
     }
-    ApiKeyText key = generator.generate();
     Caller disk = Caller.ofDisk(self.value());
-    return storeKey(context.by(disk), key, new AccessCommand.ResetRootKey(key.id(), key.hash()));
+    return secrets.store(context.by(disk), id, hash -> new AccessCommand.ResetRootKey(id, hash));
   }
 
   /**
@@ -143,6 +141,7 @@ public final class AccessControlService {
    * @param networks the addresses or CIDR blocks from which the key is valid; empty for any
    * @param idsPerSecond the key's rate limit on each node; 0 for unlimited
    * @param life how long the key is valid; empty if it never expires
+   * @param idempotencyKey makes a retry return the same key
    */
   public Issued createKey(
       RequestContext context,
@@ -150,34 +149,80 @@ public final class AccessControlService {
       Grants grants,
       List<String> networks,
       long idsPerSecond,
-      Optional<Duration> life) {
+      Optional<Duration> life,
+      @Nullable String idempotencyKey) {
     requireAllowed(context.tenant(), grants);
-    ApiKeyText key = keyGenerator().generate();
-    var asked =
-        new AccessCommand.CreateKey(
-            key.id(),
-            key.hash(),
+    requireCurrentSecret(context.caller());
+    AccessKeyId id = secrets.newKeyId();
+    long lifeMillis = life.map(Duration::toMillis).orElse(0L);
+    Function<SecretHash, AccessCommand> command =
+        hash ->
+            new AccessCommand.CreateKey(
+                id, hash, description, grants, networks, idsPerSecond, lifeMillis);
+    if (idempotencyKey == null) {
+      return secrets.store(context, id, command);
+    }
+    List<String> parameters =
+        List.of(
+            "create",
             description,
-            grants,
-            networks,
-            idsPerSecond,
-            life.map(Duration::toMillis).orElse(0L));
-    return storeKey(context, key, handoutsOf(context).restricted(asked, wall.millis()));
+            grants.list().toString(),
+            networks.toString(),
+            Long.toString(idsPerSecond),
+            Long.toString(lifeMillis));
+    return secrets.storeOnce(context, idempotencyKey, parameters, id, null, command);
   }
 
-  /** Gives a key a new secret. The previous secret stays valid during the overlap. */
-  public Issued rotateKey(RequestContext context, AccessKeyId id, Duration overlap) {
+  /**
+   * Gives a key a new secret. The previous secret stays valid during the overlap. If it is the
+   * caller's, it also stays valid until the new one is used, and can repeat the rotation until
+   * then.
+   *
+   * @param idempotencyKey makes a retry return the same secret
+   */
+  public Issued rotateKey(
+      RequestContext context, AccessKeyId id, Duration overlap, @Nullable String idempotencyKey) {
     ApiKeyRecord stored = state.ungated().read(view -> key(view, context.tenant(), id));
     requireAllowed(stored.tenant(), stored.terms().grants());
-    handoutsOf(context).requireWithinOwn(Restrictions.of(stored), Handout.NEW_SECRET);
+    SecretHash own = ownSecret(context.caller(), id);
+    if (own == null || !own.isSame(stored.secretInUse())) {
+      requireCurrentSecret(context.caller());
+    }
     if (hasExpired(stored)) {
       throw ProblemException.refused(
           Problem.Code.KEY_EXPIRED,
           "key %s expired at %s, and a new secret would not extend it; create a new key"
               .formatted(id, Instant.ofEpochMilli(stored.lifetime().endMillis())));
     }
-    ApiKeyText key = ApiKeyGenerator.secretFor(id, random);
-    return storeKey(context, key, new AccessCommand.RotateKey(id, key.hash(), overlap.toMillis()));
+    Function<SecretHash, AccessCommand> command =
+        hash -> new AccessCommand.RotateKey(id, hash, overlap.toMillis(), own);
+    if (idempotencyKey == null || context.dryRun()) {
+      return secrets.store(context, id, command);
+    }
+    List<String> parameters = List.of("rotate", id.value(), overlap.toString());
+    return secrets.storeOnce(
+        context, idempotencyKey, parameters, id, stored.secretInUse(), command);
+  }
+
+  /**
+   * Returns the caller's secret if it belongs to this key and the log can keep it valid, or null.
+   * Where the log can't, refuses the one key that no other could rescue after a lost response.
+   */
+  private @Nullable SecretHash ownSecret(Caller caller, AccessKeyId id) {
+    ApiKeyText secret = caller.secret();
+    if (secret == null || !secret.id().equals(id)) {
+      return null;
+    }
+    if (state.featureLevel() >= FeatureLevel.CONFIRMED_SECRETS) {
+      return secret.hash();
+    }
+    if (!caller.temporary() && state.readLocal(AccessRecord::of).roots().equals(List.of(id))) {
+      throw ProblemException.refused(
+          Problem.Code.LAST_ROOT_KEY,
+          "below feature level %d, a lost response would lock out the only root key; finish the upgrade, or create another root key first"
+              .formatted(FeatureLevel.CONFIRMED_SECRETS));
+    }
+    return null;
   }
 
   /** Returns whether the key's lifetime has ended, by the time that authentication uses. */
@@ -200,7 +245,7 @@ public final class AccessControlService {
 
   /** Revokes a key immediately and permanently. */
   public Changed<AccessKeyId> revokeKey(RequestContext context, AccessKeyId id) {
-    handoutsOf(context).requireCurrentSecret();
+    requireCurrentSecret(context.caller());
     var committed =
         commands.untilDecided(
             context, new AccessCommand.RevokeKey(id), AccessOutcome.ApiKeyRevoked.class);
@@ -270,36 +315,6 @@ public final class AccessControlService {
     return key;
   }
 
-  /**
-   * Proposes a command that stores a key, at most once. A second proposal could bring back a key
-   * that was revoked meanwhile, or a secret that was rotated away. If the result is lost, the
-   * stored key shows whether the command took effect.
-   */
-  private Issued storeKey(RequestContext context, ApiKeyText key, AccessCommand command) {
-    try {
-      var committed = commands.untilProposed(context, command, AccessOutcome.ApiKeyStored.class);
-      return new Issued(key, committed.outcome().key(), inForce(committed.position()));
-    } catch (ProblemException e) {
-      if (!e.mayHaveTakenEffect() || !state.tryCatchUp()) {
-        throw e;
-      }
-      ApiKeyRecord stored =
-          state
-              .findLocal(ApiKeyRecord.TABLE, key.id())
-              .filter(found -> found.secrets().current().isSame(key.hash()))
-              .orElseThrow(() -> e);
-      if (state.readLocal(AccessControlService::needsArchiving)) {
-        throw e; // Only the reply would show that an exact restore keeps the key.
-      }
-      return new Issued(key, stored, inForce(state.readLocal(view -> view.cluster().applied())));
-    }
-  }
-
-  private static boolean needsArchiving(View view) {
-    ArchiveRecord archive = ArchiveRecord.of(view);
-    return archive != null && archive.isGated();
-  }
-
   /** Refuses grants that the tenant may not have. */
   static void requireAllowed(TenantId tenant, Grants grants) {
     Rejected misplaced = ClusterRoles.refusal(tenant, grants);
@@ -308,16 +323,17 @@ public final class AccessControlService {
     }
   }
 
-  private HandoutCheck handoutsOf(RequestContext context) {
-    return new HandoutCheck(state, context.caller());
-  }
-
-  private ApiKeyGenerator keyGenerator() {
-    ClusterSecret secret =
-        state
-            .readLocal(view -> Optional.ofNullable(view.cluster().secret()))
-            .orElseThrow(AccessControlService::secretless);
-    return new ApiKeyGenerator(secret, random);
+  /**
+   * Refuses a credential that ends before its key does, because the change would outlast it. The
+   * log checks everything else that a caller hands out, but doesn't know the credential.
+   */
+  static void requireCurrentSecret(Caller caller) {
+    if (caller.temporary()) {
+      throw ProblemException.refused(
+          Problem.Code.NOT_ALLOWED,
+          "a token, or a secret that was rotated out, can't manage keys and token issuers or open"
+              + " the cluster; send the current secret of %s".formatted(caller.principal()));
+    }
   }
 
   static ProblemException secretless() {
@@ -366,9 +382,11 @@ public final class AccessControlService {
   /**
    * A key that was created or rotated.
    *
-   * @param key the secret, which is returned only this once
+   * @param key the secret, which is not stored
+   * @param replayed whether an earlier request with the same idempotency key made the change
    */
-  public record Issued(ApiKeyText key, ApiKeyRecord record, Propagation inForce) {}
+  public record Issued(
+      ApiKeyText key, ApiKeyRecord record, Propagation inForce, boolean replayed) {}
 
   /** A committed change. */
   public record Changed<T>(T value, Propagation inForce) {}

@@ -38,6 +38,8 @@ import org.jspecify.annotations.Nullable;
  *       grants apply in every access mode. An invalid key that may have belonged to another tenant
  *       never falls back to the default tenant: its owner would get IDs from a different namespace
  *       with the same name.
+ *   <li>There is no result for an {@linkplain ApiKeyRecord#unconfirmed unconfirmed} secret. So once
+ *       a new secret has worked on any node, the log refuses a rotation by the old one.
  *   <li>No credential of a deleted tenant is valid, even if its token issuer is still stored.
  * </ol>
  *
@@ -191,8 +193,9 @@ final class Authenticator {
     }
     long millis = state.replicatedMillis();
     if (stored != null && stored.accepts(key.hash(), millis)) {
-      boolean isFormer = !stored.secrets().current().isSame(key.hash());
-      return cache(text, holder(stored, stored.endOf(key.hash()), isFormer, now));
+      return stored.awaits(key.hash())
+          ? null
+          : cache(text, holder(stored, stored.endOf(key.hash()), key, now));
     }
     boolean open = isOpen(now) && mayBeOfDefault(stored);
     if (stored != null && !stored.isLive(millis)) {
@@ -233,7 +236,7 @@ final class Authenticator {
         ApiKeyRecord stored = state.key(token.key());
         long endMillis = stored == null ? 0 : token.endOf(stored);
         if (stored != null && state.replicatedMillis() < endMillis) {
-          yield cache(text, holder(stored, endMillis, /* temporary= */ true, now));
+          yield cache(text, holder(stored, endMillis, /* secret= */ null, now));
         }
         yield certain && (stored != null || state.isAbsent(token.key()))
             ? cache(
@@ -273,7 +276,8 @@ final class Authenticator {
         0);
   }
 
-  private Cached holder(ApiKeyRecord stored, long endMillis, boolean temporary, Settings now) {
+  private Cached holder(
+      ApiKeyRecord stored, long endMillis, @Nullable ApiKeyText secret, Settings now) {
     TenantRecord tenant = state.tenant(stored.tenant());
     if (tenant == null) {
       return invalid(now, false, "the tenant of key %s was deleted".formatted(stored.id()));
@@ -287,7 +291,8 @@ final class Authenticator {
             .toList();
     Caller caller =
         caller(Principal.of(stored.id()), stored.tenant(), stored.terms().grants(), allowance, now);
-    return new Cached(temporary ? caller.asTemporary() : caller, networks, now.generation(), 0);
+    boolean temporary = secret == null || !stored.secrets().current().isSame(secret.hash());
+    return new Cached(caller.presenting(secret, temporary), networks, now.generation(), 0);
   }
 
   private static Caller caller(

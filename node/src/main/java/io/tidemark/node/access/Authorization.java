@@ -57,6 +57,10 @@ public final class Authorization {
             known,
             tokens,
             () -> cluster.quorumRead().confirm(cluster.leaderTracker().deadlineNanos()),
+            command ->
+                cluster
+                    .commands()
+                    .untilDecided(RequestContext.ofNode(), command, AccessOutcome.class),
             freshness(cluster.confirmation(), cluster.leaderTracker(), cluster.ticker()),
             tenant -> shares(cluster.commands(), tenant),
             lookupsPerSecondMax,

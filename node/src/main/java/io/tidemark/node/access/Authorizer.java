@@ -2,8 +2,10 @@ package io.tidemark.node.access;
 
 import io.tidemark.access.AccessKeyId;
 import io.tidemark.access.AccessMode;
+import io.tidemark.access.ApiKeyText;
 import io.tidemark.access.Permission;
 import io.tidemark.clock.Ticker;
+import io.tidemark.core.access.AccessCommand.ConfirmSecret;
 import io.tidemark.core.access.AccessRecord;
 import io.tidemark.core.access.ApiKeyRecord;
 import io.tidemark.core.access.TenantRecord;
@@ -24,6 +26,7 @@ import java.time.InstantSource;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -54,6 +57,7 @@ public final class Authorizer implements Admission {
 
   private final AccessState state;
   private final Supplier<@Nullable Problem> read;
+  private final Consumer<ConfirmSecret> confirmations;
   private final Freshness freshness;
   private final Quotas allowances;
   private final Denials denials;
@@ -72,6 +76,7 @@ public final class Authorizer implements Admission {
    *
    * @param tokens the applied state about tokens
    * @param read performs a blocking linearizable read; returns null, or why it failed
+   * @param confirmations commits a command, or throws a {@link ProblemException}
    * @param shares reserves shares of a tenant's daily quota
    * @param ticker monotonic clock
    */
@@ -79,6 +84,7 @@ public final class Authorizer implements Admission {
       AccessState state,
       TokenState tokens,
       Supplier<@Nullable Problem> read,
+      Consumer<ConfirmSecret> confirmations,
       Freshness freshness,
       Function<TenantId, DailyQuota.Shares> shares,
       int lookupsPerSecondMax,
@@ -88,6 +94,7 @@ public final class Authorizer implements Admission {
     this.unknownKeys = new UnknownKeys(ticker);
     this.tokens = new TokenVerifier(state, tokens, unknownKeys);
     this.read = read;
+    this.confirmations = confirmations;
     this.freshness = freshness;
     this.allowances = new Quotas(shares, state::replicatedMillis, ticker);
     this.callers = new Authenticator(state, this.tokens, allowances, ticker);
@@ -158,9 +165,12 @@ public final class Authorizer implements Admission {
               Problem.Code.OVERLOADED,
               "too many keys that this node doesn't know are being looked up"));
     }
-    Problem readFailure = read.get();
-    if (readFailure != null) {
-      return Result.failure(readFailure);
+    Problem failure = read.get();
+    if (failure == null && text != null) {
+      failure = confirmIfNew(text);
+    }
+    if (failure != null) {
+      return Result.failure(failure);
     }
     Caller found = callers.authenticateAfterRead(credential);
     return found == null
@@ -168,6 +178,25 @@ public final class Authorizer implements Admission {
             Problem.unavailable(
                 Problem.Code.NO_QUORUM, "access settings are changing; retry the request"))
         : Result.of(found);
+  }
+
+  /** Records the first use of a secret if its key awaits that. Returns null, or why it failed. */
+  private @Nullable Problem confirmIfNew(String credential) {
+    ApiKeyText key = ApiKeyText.parse(credential).orElse(null);
+    ApiKeyRecord stored = key == null ? null : state.key(key.id());
+    if (key == null || stored == null || !stored.awaits(key.hash())) {
+      return null;
+    }
+    try {
+      confirmations.accept(new ConfirmSecret(key.id(), key.hash()));
+    } catch (ProblemException e) {
+      // Whatever became of the command, the caller's own request has had no effect.
+      return Problem.unavailable(
+          Problem.Code.NO_QUORUM,
+          "the first use of the new secret of key %s can't be recorded: %s"
+              .formatted(key.id(), e.problem().detail()));
+    }
+    return read.get();
   }
 
   @Override

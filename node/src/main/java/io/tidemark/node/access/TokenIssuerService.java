@@ -1,8 +1,7 @@
 package io.tidemark.node.access;
 
 import io.tidemark.core.access.ClusterRoles;
-import io.tidemark.core.access.Restrictions;
-import io.tidemark.core.access.Restrictions.Handout;
+import io.tidemark.core.access.Fingerprints;
 import io.tidemark.core.access.SharedAudiences;
 import io.tidemark.core.access.TenantRecord;
 import io.tidemark.core.access.TokenCommand;
@@ -12,8 +11,8 @@ import io.tidemark.core.access.TokenIssuerOverlaps;
 import io.tidemark.core.access.TokenIssuerRecord;
 import io.tidemark.core.access.TokenOutcome;
 import io.tidemark.core.command.Outcome.Rejected;
-import io.tidemark.core.value.FeatureLevel;
 import io.tidemark.core.value.LogPosition;
+import io.tidemark.core.value.Precondition;
 import io.tidemark.node.access.AccessControlService.Changed;
 import io.tidemark.node.access.AccessControlService.Propagation;
 import io.tidemark.node.access.jwt.PublicKeySelection;
@@ -65,9 +64,9 @@ public final class TokenIssuerService {
       TokenIssuerName name,
       TokenIssuer requested,
       String given,
-      Omitted omitted) {
-    new HandoutCheck(state, context.caller())
-        .requireWithinOwn(Restrictions.NONE, Handout.TOKEN_ISSUER);
+      Omitted omitted,
+      Precondition precondition) {
+    AccessControlService.requireCurrentSecret(context.caller());
     AccessControlService.requireAllowed(context.tenant(), requested.grants());
     TokenIssuer trusted = merged(name, requested, omitted);
     Rejected shared = SharedAudiences.refusal(trusted);
@@ -93,7 +92,6 @@ public final class TokenIssuerService {
     }
     boolean removesClaims = !omitted.claims() && trusted.claims().isEmpty();
     // The core also sees a change that was made since the subjects were read.
-    boolean keepsSubjects = omitted.subjects() && state.featureLevel() >= FeatureLevel.KEPT_FIELDS;
     var committed =
         commands.untilDecided(
             context,
@@ -102,7 +100,8 @@ public final class TokenIssuerService {
                 trusted.withClaims(requested.claims()),
                 selection.keys(),
                 removesClaims,
-                keepsSubjects),
+                omitted.subjects(),
+                precondition),
             TokenOutcome.TokenIssuerStored.class);
     TokenIssuerRecord stored = committed.outcome().tokenIssuer();
     List<String> warnings = new ArrayList<>(selection.warnings());
@@ -135,14 +134,20 @@ public final class TokenIssuerService {
   }
 
   /** Stops trusting a token issuer. */
-  public Changed<TokenIssuerName> delete(RequestContext context, TokenIssuerName name) {
-    new HandoutCheck(state, context.caller()).requireCurrentSecret();
+  public Changed<TokenIssuerName> delete(
+      RequestContext context, TokenIssuerName name, Precondition precondition) {
+    AccessControlService.requireCurrentSecret(context.caller());
     var committed =
         commands.untilDecided(
             context,
-            new TokenCommand.DeleteTokenIssuer(name),
+            new TokenCommand.DeleteTokenIssuer(name, precondition),
             TokenOutcome.TokenIssuerDeleted.class);
     return new Changed<>(name, inForce.apply(committed.position()));
+  }
+
+  /** Returns the fingerprint that a precondition on a token issuer is compared with. */
+  public long fingerprint(TokenIssuerName name) {
+    return state.read(view -> Fingerprints.of(view.table(TokenIssuerRecord.TABLE).get(name)));
   }
 
   /** Returns all trusted issuers, ordered by name. */

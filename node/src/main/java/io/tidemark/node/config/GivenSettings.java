@@ -57,6 +57,10 @@ final class GivenSettings {
 
   <T> @Nullable T parse(Setting<T> setting, Function<String, T> parser, String example) {
     try {
+      // A shell runs the command, and expands its variables.
+      if (!setting.equals(Settings.ENCRYPTION_KEY_COMMAND)) {
+        PathText.requireExpanded(text(setting));
+      }
       return parser.apply(text(setting));
     } catch (IllegalArgumentException e) {
       String suggestion = ValueSuggestions.of(setting, text(setting), example);

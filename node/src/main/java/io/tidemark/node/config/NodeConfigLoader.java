@@ -50,6 +50,12 @@ public final class NodeConfigLoader {
       Pattern.compile(
           "TIDEMARK_(\\w+_)?(SERVICE_HOST|SERVICE_PORT(_\\w+)?|PORT|PORT_\\d+_(TCP|UDP|SCTP)(_\\w+)?)");
 
+  /** The properties of the Spring Boot starter, and the variables that Compose's users export. */
+  private static final Pattern FOREIGN_VARIABLE =
+      Pattern.compile(
+          "TIDEMARK_(URLS(_\\d+_?)?|APIKEY|DEADLINE|(PREFETCH|TEST)_\\w+|SSL_(BUNDLE|CA_?CERTIFICATE)"
+              + "|IMAGE|DISTRIBUTION|ISSUERS|MEMORY)");
+
   private final GivenSettings given = new GivenSettings();
   private @Nullable Path configFile;
 
@@ -183,6 +189,7 @@ public final class NodeConfigLoader {
   private void rejectUnknownVariable(String variable) {
     if (variable.startsWith(Setting.VARIABLE_PREFIX)
         && !OTHER_VARIABLES.contains(variable)
+        && !FOREIGN_VARIABLE.matcher(variable).matches()
         && !KUBERNETES_VARIABLE.matcher(variable).matches()) {
       Optional<Setting<?>> meant =
           Spelling.closest(

@@ -2,8 +2,6 @@ package io.tidemark.node.config;
 
 import io.tidemark.core.time.TimeCommand.SetStepLimit;
 import io.tidemark.core.value.LogPosition;
-import java.nio.file.InvalidPathException;
-import java.nio.file.Path;
 import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -38,18 +36,6 @@ final class SettingText {
       throw new IllegalArgumentException("'%s' is not %s".formatted(text, SetStepLimit.RANGE));
     }
     return limit.millis();
-  }
-
-  static Path parsePath(String text) {
-    try {
-      return Path.of(text).toAbsolutePath().normalize();
-    } catch (InvalidPathException e) {
-      String why =
-          text.chars().allMatch(letter -> letter < 128)
-              ? "'%s' is not a path"
-              : "'%s' has characters that file names can't have in this locale; set LC_ALL=C.UTF-8";
-      throw new IllegalArgumentException(why.formatted(text), e);
-    }
   }
 
   static String parseJoin(String text) {

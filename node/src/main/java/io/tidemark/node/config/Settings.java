@@ -36,7 +36,7 @@ public final class Settings {
           .reportedAs(NodeConfig::name);
 
   static final Setting<Path> DATA_DIR =
-      define("data_dir", "DIR", SettingText::parsePath)
+      define("data_dir", "DIR", PathText::parseSetting)
           .required()
           .example("--data-dir /var/lib/tidemark")
           .help("The directory for this node's persistent data.")
@@ -101,7 +101,7 @@ public final class Settings {
           .reportedAs(config -> config.start().join());
 
   static final Setting<Path> CLUSTER_ID_FILE =
-      define("cluster_id_file", "FILE", SettingText::parsePath)
+      define("cluster_id_file", "FILE", PathText::parseSetting)
           .whenUnset("a record in the state directory")
           .example("/etc/tidemark/cluster-id")
           .help(
@@ -112,7 +112,7 @@ public final class Settings {
           .reportedAs(config -> config.start().discovery().clusterIdFile());
 
   static final Setting<Path> ROOT_KEY_FILE =
-      define("root_key_file", "FILE", SettingText::parsePath)
+      define("root_key_file", "FILE", PathText::parseSetting)
           .whenUnset("none: access is open")
           .example("--root-key-file root.key")
           .help(
@@ -121,7 +121,7 @@ public final class Settings {
           .reportedAs(config -> config.start().rootKeyFile());
 
   static final Setting<Path> ENCRYPTION_KEY_FILE =
-      define("encryption_key_file", "FILE", SettingText::parsePath)
+      define("encryption_key_file", "FILE", PathText::parseSetting)
           .example("/etc/tidemark/master.key")
           .help(
               "The file with the master keys of encryption at rest; 'tidemark encryption"
@@ -218,7 +218,7 @@ public final class Settings {
   // A method reference to TlsFiles would link that class at every start, and the JVM would spend
   // half a second on verifying Bouncy Castle's signed jar.
   static final Setting<Path> TLS_CERTIFICATE =
-      define("tls.certificate", "FILE", SettingText::parsePath)
+      define("tls.certificate", "FILE", PathText::parseSetting)
           .whenUnset("none: clear text")
           .example("/etc/node.crt")
           .help(
@@ -228,14 +228,14 @@ public final class Settings {
           .reportedAs(config -> config.ports().tls(), files -> files.certificate());
 
   static final Setting<Path> TLS_KEY =
-      define("tls.key", "FILE", SettingText::parsePath)
+      define("tls.key", "FILE", PathText::parseSetting)
           .example("/etc/node.key")
           .help("The private key of the certificate, in PEM.")
           .alsoForIssuers()
           .reportedAs(config -> config.ports().tls(), files -> files.key());
 
   static final Setting<Path> OUTBOUND_CA_FILE =
-      define("outbound_ca_file", "FILE", SettingText::parsePath)
+      define("outbound_ca_file", "FILE", PathText::parseSetting)
           .example("/etc/ca.crt")
           .help(
               "Also trust the CAs in this PEM file when connecting to JWKS URLs, webhooks,"
@@ -255,7 +255,7 @@ public final class Settings {
           .reportedAs(config -> config.peerTls().mode());
 
   static final Setting<Path> PEER_TLS_CERTIFICATE =
-      define("peer_tls.certificate", "FILE", SettingText::parsePath)
+      define("peer_tls.certificate", "FILE", PathText::parseSetting)
           .help(
               "The PEM certificate that identifies this node to its peers; 'tidemark certs"
                   + " issue' creates it.")
@@ -264,13 +264,13 @@ public final class Settings {
           .reportedAs(config -> config.peerTls().own(), files -> files.certificate());
 
   static final Setting<Path> PEER_TLS_KEY =
-      define("peer_tls.key", "FILE", SettingText::parsePath)
+      define("peer_tls.key", "FILE", PathText::parseSetting)
           .help("The private key of that certificate, in PEM.")
           .alsoForIssuers()
           .reportedAs(config -> config.peerTls().own(), files -> files.key());
 
   static final Setting<Path> PEER_TLS_AUTHORITY =
-      define("peer_tls.authority", "FILE", SettingText::parsePath)
+      define("peer_tls.authority", "FILE", PathText::parseSetting)
           .help(
               "The PEM file with the CA that signs members' certificates. It may hold"
                   + " several during a CA rotation.")
@@ -278,7 +278,7 @@ public final class Settings {
           .reportedAs(config -> config.peerTls().authority());
 
   static final Setting<Path> BACKUP_DIR =
-      define("backup.dir", "DIR", SettingText::parsePath)
+      define("backup.dir", "DIR", PathText::parseSetting)
           .whenUnset("off")
           .example("/backups")
           .help("Save scheduled backups to this directory (default: off).")
@@ -299,7 +299,7 @@ public final class Settings {
           .reportedAs(NodeConfig::backup, BackupSchedule::retain);
 
   static final Setting<Path> BACKUP_ENCRYPT_TO =
-      define("backup.encrypt_to", "KEY_FILE", SettingText::parsePath)
+      define("backup.encrypt_to", "KEY_FILE", PathText::parseSetting)
           .whenUnset("none: the master key, if any")
           .example("/etc/backup.key")
           .help(

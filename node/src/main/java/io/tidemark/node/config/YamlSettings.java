@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import tools.jackson.core.JacksonException;
@@ -21,6 +22,8 @@ import tools.jackson.core.ObjectReadContext;
 import tools.jackson.core.StreamReadFeature;
 import tools.jackson.core.exc.StreamReadException;
 import tools.jackson.dataformat.yaml.YAMLFactory;
+import tools.jackson.dataformat.yaml.YAMLParser;
+import tools.jackson.dataformat.yaml.YAMLSchema;
 
 /**
  * Flattens a YAML file into settings and records the line of each. {@code limits: {hold_millis_max:
@@ -30,7 +33,14 @@ import tools.jackson.dataformat.yaml.YAMLFactory;
 final class YamlSettings {
   private static final long FILE_BYTES_MAX = 1 << 20;
   private static final YAMLFactory YAML =
-      YAMLFactory.builder().enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION).build();
+      YAMLFactory.builder()
+          .yamlSchema(YAMLSchema.CORE)
+          .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
+          .build();
+
+  /** These leave a value's text as it is. */
+  private static final Pattern PLAIN_TAG =
+      Pattern.compile("!|tag:yaml.org,2002:(str|int|float|bool|null|map|seq)");
 
   private static final Set<String> SECTIONS = Settings.sections();
   private static final Set<String> LISTS =
@@ -94,7 +104,7 @@ final class YamlSettings {
   }
 
   private void document(JsonParser parser) throws IOException {
-    JsonToken first = parser.nextToken();
+    JsonToken first = next(parser);
     if (first == null) {
       return;
     }
@@ -102,25 +112,49 @@ final class YamlSettings {
       throw new StreamReadException(parser, "a configuration is a list of 'key: value' lines");
     }
     object(parser, "");
-    if (parser.nextToken() != null) {
+    if (next(parser) != null) {
       throw new StreamReadException(parser, "a configuration is one YAML document");
     }
   }
 
   private void object(JsonParser parser, String prefix) throws IOException {
-    while (parser.nextToken() == JsonToken.PROPERTY_NAME) {
+    while (next(parser) == JsonToken.PROPERTY_NAME) {
       String path = prefix + parser.currentName();
       String origin = file + ":" + parser.currentTokenLocation().getLineNr();
-      JsonToken value = parser.nextToken();
+      JsonToken value = next(parser);
       if (path.equals(Settings.PEERS.path()) && value.isStructStart()) {
-        settings.put(path, new GivenValue(peers(parser, value, origin), origin));
+        put(path, peers(parser, value, origin), origin);
       } else if (LISTS.contains(path) && value == JsonToken.START_ARRAY) {
-        settings.put(path, new GivenValue(list(parser, path, origin), origin));
+        put(path, list(parser, path, origin), origin);
       } else if (SECTIONS.contains(path) && value == JsonToken.START_OBJECT) {
         object(parser, path + ".");
       } else {
         scalar(parser, path, value, origin);
       }
+    }
+  }
+
+  /** Jackson would return an alias as its anchor's name, and drop a tag such as {@code !env}. */
+  private static JsonToken next(JsonParser parser) {
+    JsonToken token = parser.nextToken();
+    YAMLParser yaml = (YAMLParser) parser;
+    if (yaml.isCurrentAlias()) {
+      throw new StreamReadException(
+          parser, "the alias *%s is not supported; repeat its value".formatted(yaml.getString()));
+    }
+    String tag = yaml.getRawTag();
+    if (tag != null && !PLAIN_TAG.matcher(tag).matches()) {
+      throw new StreamReadException(
+          parser, "the tag %s is not supported; write the value itself".formatted(tag));
+    }
+    return token;
+  }
+
+  /** The parser doesn't know that {@code a.b} and {@code b} below {@code a} are the same. */
+  private void put(String path, String value, String origin) {
+    GivenValue earlier = settings.put(path, new GivenValue(value, origin));
+    if (earlier != null) {
+      errors.add("%s (%s) is also set at %s; keep one".formatted(path, origin, earlier.origin()));
     }
   }
 
@@ -138,16 +172,18 @@ final class YamlSettings {
       errors.add(
           "%s (%s) must have 'key: value' lines below it, not a value".formatted(path, origin));
     } else {
-      settings.put(path, new GivenValue(parser.getString().strip(), origin));
+      put(path, parser.getString().strip(), origin);
     }
   }
 
   private String list(JsonParser parser, String path, String origin) throws IOException {
     List<String> values = new ArrayList<>();
-    while (parser.nextToken() != JsonToken.END_ARRAY) {
+    while (next(parser) != JsonToken.END_ARRAY) {
       if (parser.currentToken().isStructStart()) {
         parser.skipChildren();
         errors.add("%s (%s) must be a list of single values".formatted(path, origin));
+      } else if (parser.currentToken() == JsonToken.VALUE_NULL) {
+        errors.add("%s (%s) has an entry without a value; remove it".formatted(path, origin));
       } else {
         values.add(parser.getString());
       }
@@ -158,12 +194,12 @@ final class YamlSettings {
   private String peers(JsonParser parser, JsonToken start, String origin) throws IOException {
     List<String> peers = new ArrayList<>();
     String name = "";
-    for (JsonToken token = parser.nextToken();
+    for (JsonToken token = next(parser);
         token != JsonToken.END_ARRAY && token != JsonToken.END_OBJECT;
-        token = parser.nextToken()) {
+        token = next(parser)) {
       if (token == JsonToken.PROPERTY_NAME) {
         name = parser.currentName();
-      } else if (token.isStructStart()) {
+      } else if (token.isStructStart() || token == JsonToken.VALUE_NULL) {
         parser.skipChildren();
         errors.add(
             "peers (%s) must be 'name: host:port' lines or a list of name=host:port"

@@ -8,6 +8,7 @@ import io.tidemark.node.service.DocumentDate;
 import io.tidemark.node.service.IssueRequest;
 import io.tidemark.node.service.IssueRequest.Source;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,6 +25,7 @@ public final class Fingerprints {
       int count,
       @Nullable DocumentDate date,
       String series,
+      List<String> seriesList,
       @Nullable DocumentId corrects) {}
 
   private record Hashed(Parameters parameters, RequestHash hash) {}
@@ -41,6 +43,7 @@ public final class Fingerprints {
             request.count(),
             request.date(),
             request.series(),
+            request.seriesList(),
             request.corrects());
     Hashed known = last;
     if (known == null || !known.parameters().equals(parameters)) {
@@ -58,6 +61,11 @@ public final class Fingerprints {
         };
     String count = Integer.toString(parameters.count());
     String date = String.valueOf(parameters.date());
+    if (!parameters.seriesList().isEmpty()) {
+      return RequestHash.of(
+          Stream.concat(Stream.of(source, count, "series list"), parameters.seriesList().stream())
+              .toList());
+    }
     DocumentId corrects = parameters.corrects();
     if (corrects != null) {
       return RequestHash.of(

@@ -3,6 +3,7 @@ package io.tidemark.node.issue;
 import io.tidemark.core.namespace.NamespaceRecord;
 import io.tidemark.core.value.NamespaceKey;
 import io.tidemark.core.value.NamespaceName;
+import io.tidemark.node.issue.sequence.DirectIncrement;
 import io.tidemark.node.issue.support.IdGenerator;
 import io.tidemark.node.issue.support.SequencePrinter;
 import io.tidemark.node.log.LeaderTracker;
@@ -14,8 +15,6 @@ import io.tidemark.node.service.request.Problem;
 import io.tidemark.node.service.request.Result;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
-import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -43,19 +42,13 @@ record FreshIds(
     if (request.count() <= SequencePrinter.QUICK_OPAQUE_MAX) {
       return false;
     }
-    NamespaceRecord namespace = generators.idempotentCommands().namespaceOf(request);
+    NamespaceRecord namespace = namespaceOf(request);
     return namespace != null && IdempotentRequest.isSlowlyPrinted(namespace);
   }
 
-  /**
-   * Adds the request to the next reservation, if it can wait without a thread; see {@link
-   * IdGenerator#join}.
-   */
-  Optional<CompletableFuture<@Nullable Consumer<IdText>>> joinReservation(IssueRequest request) {
-    IdGenerator generator = generatorOf(request);
-    return generator == null
-        ? Optional.empty()
-        : Optional.ofNullable(generator.join(request.count()));
+  /** Returns the request's namespace, or null if it names none that this node knows. */
+  @Nullable NamespaceRecord namespaceOf(IssueRequest request) {
+    return generators.idempotentCommands().namespaceOf(request);
   }
 
   /** Generates IDs of the present, with a timeout that starts now. Blocks. */
@@ -68,11 +61,16 @@ record FreshIds(
    * dropped or stale. Every iteration except the last has waited for a reservation or a read.
    */
   Result<List<String>> generate(IssueRequest request, long deadline) {
+    return generate(request, generatorOf(request), deadline);
+  }
+
+  /** Like {@link #generate(IssueRequest, long)}, for a request that has joined a generator. */
+  Result<List<String>> generate(IssueRequest request, @Nullable IdGenerator first, long deadline) {
     boolean confirmed = false;
-    while (true) {
-      IdGenerator generator = generatorOf(request);
+    for (IdGenerator generator = first; ; generator = generatorOf(request)) {
       Problem why = refusal.get();
-      if (why != null) {
+      // A direct increment may be in the log already, and would leave a gap.
+      if (why != null && !(generator instanceof DirectIncrement)) {
         return Result.failure(why);
       }
       if (generator == null && confirmed) {
@@ -85,7 +83,7 @@ record FreshIds(
                 && (generator.isStale() || generator.isDropped())
                 && leaderTracker.millisUntil(deadline) > 0;
         if (!retry) {
-          return result;
+          return why != null && result instanceof Result.Failure ? Result.failure(why) : result;
         }
         if (generator.isDropped()) {
           continue; // It has left the map, so the next generator uses the currently applied rule.
@@ -136,7 +134,10 @@ record FreshIds(
             Problem.Code.NO_QUORUM, "the namespace's rule was changed twice; retry the request");
   }
 
-  private @Nullable IdGenerator generatorOf(IssueRequest request) {
+  @Nullable IdGenerator generatorOf(IssueRequest request) {
+    if (request.creation() != null) {
+      return generators.creating(request.creation(), request.context());
+    }
     return switch (request.source()) {
       case Source.OfKind(var kind) -> generators.ofKind(kind);
       case Source.OfNamespace(NamespaceName name) ->

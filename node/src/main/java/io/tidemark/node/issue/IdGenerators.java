@@ -1,7 +1,9 @@
 package io.tidemark.node.issue;
 
+import io.tidemark.core.line.DetailRules;
 import io.tidemark.core.namespace.Form;
 import io.tidemark.core.namespace.Kind;
+import io.tidemark.core.namespace.NamespaceCommand;
 import io.tidemark.core.namespace.NamespaceRecord;
 import io.tidemark.core.namespace.NamespaceRule;
 import io.tidemark.core.namespace.SequenceRule;
@@ -11,6 +13,8 @@ import io.tidemark.core.value.WorkerRange;
 import io.tidemark.core.window.WorkerClass;
 import io.tidemark.layout.SnowflakeLayout;
 import io.tidemark.node.issue.period.PeriodCalendar;
+import io.tidemark.node.issue.sequence.BusyCounters;
+import io.tidemark.node.issue.sequence.DirectIncrement;
 import io.tidemark.node.issue.sequence.MonotonicGenerator;
 import io.tidemark.node.issue.sequence.RangeGenerator;
 import io.tidemark.node.issue.support.IdGenerator;
@@ -21,18 +25,22 @@ import io.tidemark.node.issue.window.TimeLine;
 import io.tidemark.node.issue.window.WorkerLine;
 import io.tidemark.node.service.Caches;
 import io.tidemark.node.service.request.Problem;
+import io.tidemark.node.service.request.RequestContext;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The generators of a registered process, one per namespace in use and one per built-in kind.
+ * The generators of a registered process, one per namespace in use and one per built-in kind. A
+ * quiet counter has none; each of its requests gets a {@link DirectIncrement}.
  *
  * <ol>
  *   <li>A generator is created from the applied rule while the map's lock for its key is held, and
@@ -57,6 +65,7 @@ public final class IdGenerators {
   private final DatedNumbers dated;
   private final IdempotentCommands idempotentCommands;
   private final TimeLine timeLine;
+  private final BusyCounters busy;
   private final ConcurrentHashMap<WorkerSource, WorkerLine> workerLines = new ConcurrentHashMap<>();
   private final Map<Kind, IdGenerator> builtIn;
   private final List<WorkerLine> builtInWorkers;
@@ -100,6 +109,7 @@ public final class IdGenerators {
     this.rules = rules;
     this.dated = new DatedNumbers(context, this, rules);
     this.idempotentCommands = new IdempotentCommands(context, rules);
+    this.busy = new BusyCounters(() -> context.applied().featureLevel(), context.ticker());
     this.timeLine = new TimeLine(context, originMillis);
     Map<Kind, IdGenerator> generators = new EnumMap<>(Kind.class);
     for (Kind kind : Kind.values()) {
@@ -139,16 +149,25 @@ public final class IdGenerators {
   /** Returns the generator of a namespace, or null if this node doesn't know the namespace. */
   public @Nullable IdGenerator ofNamespace(NamespaceKey key) {
     InUse known = ofNamespace.get(key);
+    if (known != null
+        && known.generator instanceof MonotonicGenerator counter
+        && counter.kind() == Kind.SEQUENCE
+        && counter.isIdle()
+        && isQuiet(key)) {
+      ofNamespace.remove(key, known); // It holds nothing, so requests that have it may finish.
+      known = null;
+    }
     while (known == null) {
       evictIfCrowded();
       long before = replacements.get();
-      known = ofNamespace.computeIfAbsent(key, this::create);
+      AtomicReference<@Nullable IdGenerator> unkept = new AtomicReference<>();
+      known = ofNamespace.computeIfAbsent(key, _ -> createToKeep(key, unkept));
       if (dropped) {
         dropHeld(key); // A concurrent drop() may have missed this entry.
         return null;
       }
       if (known == null) {
-        return null;
+        return unkept.get();
       }
       if (replacements.get() != before) {
         dropHeld(key); // A concurrent allChanged() may have missed it, so its rule may be stale.
@@ -159,6 +178,15 @@ public final class IdGenerators {
       known.used = true; // Written once per sweep, not per request, to avoid contention.
     }
     return known.generator;
+  }
+
+  private boolean isQuiet(NamespaceKey key) {
+    return busy.stateOf(key) == BusyCounters.State.QUIET;
+  }
+
+  /** Returns the generator for a request that creates its counter. */
+  IdGenerator creating(NamespaceCommand.PutNamespace put, RequestContext by) {
+    return DirectIncrement.creating(put, by, context, busy);
   }
 
   private void evictIfCrowded() {
@@ -276,6 +304,16 @@ public final class IdGenerators {
     allChanged();
   }
 
+  /**
+   * Drops all holdings, windows included, because a copy of this process may have used them. If
+   * that copy has extended a window, the next extension halts this process.
+   */
+  void abandon() {
+    allChanged();
+    timeLine.abandon();
+    workerLines.values().forEach(WorkerLine::abandon);
+  }
+
   /** Stops issuing permanently and releases what can be released. */
   public void drop() {
     dropped = true;
@@ -317,6 +355,19 @@ public final class IdGenerators {
     return ofNamespace.size();
   }
 
+  /**
+   * @param unkept gets the generator instead if it serves only one request
+   */
+  private @Nullable InUse createToKeep(
+      NamespaceKey key, AtomicReference<@Nullable IdGenerator> unkept) {
+    InUse created = create(key);
+    if (created != null && created.generator instanceof DirectIncrement) {
+      unkept.set(created.generator);
+      return null;
+    }
+    return created;
+  }
+
   private @Nullable InUse create(NamespaceKey key) {
     NamespaceRecord namespace = dropped ? null : rules.apply(key);
     return namespace == null ? null : new InUse(generatorOf(namespace), namespace.generation());
@@ -324,9 +375,11 @@ public final class IdGenerators {
 
   private IdGenerator generatorOf(NamespaceRecord namespace) {
     NamespaceRule rule = namespace.rule();
-    return rule.kind() == Kind.SEQUENCE
-        ? sequence(namespace)
-        : new ConfirmedGenerator(generatorOf(rule.kind(), rule.form()), context);
+    return switch (rule.kind()) {
+      case SEQUENCE -> sequence(namespace);
+      case TIMESTAMP -> MonotonicGenerator.ofTimestamps(namespace, context);
+      default -> new ConfirmedGenerator(generatorOf(rule.kind(), rule.form()), context);
+    };
   }
 
   private IdGenerator generatorOf(Kind kind, Form form) {
@@ -335,7 +388,7 @@ public final class IdGenerators {
           new StampedGenerator(kind, form, timeLine, context);
       case UUID4, NANOID -> new RandomIdGenerator(kind, form, context);
       case SNOWFLAKE, SNOWFLAKE53 -> snowflake(kind, form);
-      case SEQUENCE -> throw new IllegalArgumentException("a sequence needs its namespace");
+      case SEQUENCE, TIMESTAMP -> throw new IllegalArgumentException(kind + " needs its namespace");
     };
   }
 
@@ -374,12 +427,26 @@ public final class IdGenerators {
     if (calendar.isEmpty()) {
       return new RefusingGenerator(PeriodCalendar.unknownZone(namespace.name(), rule));
     }
+    if (rule.hasUnprintedSeries()) {
+      return new RefusingGenerator(
+          Problem.of(Objects.requireNonNull(DetailRules.seriesRefusal(namespace, ""))));
+    }
     return switch (rule.mode()) {
       case RANGE -> new RangeGenerator(namespace, rule, calendar.get(), context);
-      case MONOTONIC ->
-          DatedNumbers.needsOwnReservation(rule)
-              ? new PerRequestGenerator(namespace.key(), dated)
-              : new MonotonicGenerator(namespace, rule, calendar.get(), context);
+      case MONOTONIC -> {
+        if (DatedNumbers.needsOwnReservation(rule)) {
+          yield new PerRequestGenerator(namespace.key(), dated);
+        }
+        yield isQuiet(namespace.key())
+            ? new DirectIncrement(
+                namespace.key(),
+                namespace.generation(),
+                namespace.rule(),
+                calendar.get(),
+                context,
+                busy)
+            : new MonotonicGenerator(namespace, rule, calendar.get(), context, busy);
+      }
       case GAPLESS ->
           new RefusingGenerator(
               Problem.refused(

@@ -3,8 +3,12 @@ package io.tidemark.node.issue;
 import io.tidemark.core.command.Command;
 import io.tidemark.core.document.IdempotentCommand;
 import io.tidemark.core.document.RefKey;
+import io.tidemark.core.line.DetailRules;
 import io.tidemark.core.line.LineCommand;
 import io.tidemark.core.namespace.NamespaceRecord;
+import io.tidemark.core.series.SeriesCommand;
+import io.tidemark.core.series.SeriesCounters;
+import io.tidemark.core.series.SeriesNames;
 import io.tidemark.core.state.IdempotencyRecordKey;
 import io.tidemark.core.value.FieldFault;
 import io.tidemark.core.value.NamespaceKey;
@@ -23,6 +27,7 @@ import io.tidemark.node.service.IssueRequest;
 import io.tidemark.node.service.request.Problem;
 import io.tidemark.node.service.request.Result;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -65,6 +70,9 @@ final class IdempotentCommands {
     if (namespace == null && request.source() instanceof IssueRequest.Source.OfNamespace) {
       return CatchUp.TO_PROPOSE;
     }
+    if (namespace != null && (!request.seriesList().isEmpty() || SeriesCounters.areIn(namespace))) {
+      return ofUnprinted(request, namespace);
+    }
     if (request.corrects() != null && (namespace == null || !isDocument(request, namespace))) {
       return Finish.with(CORRECTS_WITHOUT_DOCUMENT);
     }
@@ -80,6 +88,28 @@ final class IdempotentCommands {
     return request.idempotency() instanceof Idempotency.ByRef
         ? ofGeneratedByRef(namespace)
         : ofGeneratedByKey(request, namespace);
+  }
+
+  private IdempotentStep ofUnprinted(IssueRequest request, NamespaceRecord namespace) {
+    if (request.idempotency() instanceof Idempotency.ByRef
+        || request.date() != null
+        || request.corrects() != null) {
+      return Finish.with(
+          Problem.of(
+              SeriesCounters.areIn(namespace)
+                  ? DetailRules.noDocuments(namespace)
+                  : SeriesNames.notUnprinted(namespace)));
+    }
+    List<String> series =
+        request.seriesList().isEmpty() ? List.of(request.series()) : request.seriesList();
+    if (series.getFirst().isEmpty()) {
+      return Finish.with(
+          Problem.of(Objects.requireNonNull(DetailRules.seriesRefusal(namespace, ""))));
+    }
+    Command take =
+        new SeriesCommand.Take(namespace.name(), series, request.count() / series.size());
+    return new Propose(
+        request.idempotency() == null ? take : keyed(request, take), namespace, PeriodSpan.ENDLESS);
   }
 
   private static boolean isDocument(IssueRequest request, NamespaceRecord namespace) {
@@ -191,10 +221,14 @@ final class IdempotentCommands {
     TenantId tenant = request.tenant();
     Problem diskFull = context.disk().refusal();
     if (step.command() instanceof IdempotentCommand.Execute execute) {
-      return diskFull == null
+      Problem refusal = diskFull != null ? diskFull : lackOfSeriesRoom(step, execute.command());
+      return refusal == null
               || context.shares().exists(new IdempotencyRecordKey(tenant, execute.request()))
           ? null
-          : diskFull;
+          : refusal;
+    }
+    if (step.command() instanceof SeriesCommand) {
+      return lackOfSeriesRoom(step, step.command());
     }
     if (diskFull == null && !context.shares().isUsedUp(TenantShares.REFS, tenant)) {
       return null;
@@ -207,6 +241,13 @@ final class IdempotentCommands {
       return null;
     }
     return diskFull != null ? diskFull : shareUsedUp(tenant);
+  }
+
+  private @Nullable Problem lackOfSeriesRoom(Propose step, Command command) {
+    return command instanceof SeriesCommand.Take take
+        ? new SeriesRoom(context.disk(), context.shares())
+            .refusal(Objects.requireNonNull(step.namespace()), take.series())
+        : null;
   }
 
   private Problem shareUsedUp(TenantId tenant) {

@@ -11,6 +11,8 @@ import io.tidemark.core.namespace.Kind;
 import io.tidemark.core.namespace.NamespaceRecord;
 import io.tidemark.core.namespace.SequenceRule;
 import io.tidemark.core.register.Document;
+import io.tidemark.core.series.SeriesOutcome;
+import io.tidemark.core.series.SeriesRules;
 import io.tidemark.core.state.IdempotencyRecord;
 import io.tidemark.core.value.DocumentDetails;
 import io.tidemark.node.issue.IdempotentStep.CatchUp;
@@ -44,6 +46,10 @@ record IdempotentOutcomes(IssuingContext context, IssueRequest request) {
   /** Returns the request's result, or why this node must catch up first. */
   Verdict verdict(Propose step, Proposal.Decided decided) {
     return switch (decided.outcome()) {
+      case SeriesOutcome.Taken taken -> Finish.with(numbers(taken, false, Optional.empty()));
+      case IdempotentOutcome.Executed(IdempotencyRecord stored, boolean isReplay, long kept)
+          when stored.outcome() instanceof SeriesOutcome.Taken taken ->
+          Finish.with(numbers(taken, isReplay, until(kept)));
       case IdempotentOutcome outcome -> format(step, outcome);
       case Outcome.Rejected rejected
           when rejected.reason() == RejectionReason.STALE_GENERATION
@@ -65,7 +71,8 @@ record IdempotentOutcomes(IssuingContext context, IssueRequest request) {
   /** Returns whether the rejection is due to the limit on idempotency records, which expire. */
   private static boolean isFull(Propose step, Outcome.Rejected rejected) {
     return step.command() instanceof IdempotentCommand.Execute
-        && rejected.reason() == RejectionReason.LIMIT_REACHED;
+        && rejected.reason() == RejectionReason.LIMIT_REACHED
+        && !SeriesRules.isFull(rejected);
   }
 
   private Verdict format(Propose step, IdempotentOutcome outcome) {
@@ -95,6 +102,22 @@ record IdempotentOutcomes(IssuingContext context, IssueRequest request) {
         };
     return replayed == null
         || (namespace.isFrozen() && replayed.templateVersion() <= namespace.templateVersion());
+  }
+
+  /** Counts the values of unprinted series. They are formatted only when they are written. */
+  private IssuedIds numbers(SeriesOutcome.Taken taken, boolean isReplay, Optional<Instant> until) {
+    if (!isReplay) {
+      context.metrics().issued(Kind.SEQUENCE, request.count());
+    }
+    return new IssuedIds(
+        text -> {
+          taken.values().forEach(value -> text.add(Long.toString(value)));
+          if (request.seriesList().isEmpty() && taken.step() == 1) {
+            text.markRun();
+          }
+        },
+        isReplay,
+        until);
   }
 
   /** Formats and counts the values of a sequence. */

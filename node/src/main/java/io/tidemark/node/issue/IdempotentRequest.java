@@ -4,6 +4,7 @@ import io.tidemark.core.command.Outcome;
 import io.tidemark.core.command.RejectionReason;
 import io.tidemark.core.namespace.NamespaceRecord;
 import io.tidemark.core.namespace.SequenceRule;
+import io.tidemark.core.series.SeriesCounters;
 import io.tidemark.node.issue.IdempotentStep.CatchUp;
 import io.tidemark.node.issue.IdempotentStep.Finish;
 import io.tidemark.node.issue.IdempotentStep.Generate;
@@ -11,9 +12,9 @@ import io.tidemark.node.issue.IdempotentStep.Propose;
 import io.tidemark.node.issue.IdempotentStep.Verdict;
 import io.tidemark.node.issue.support.IssuingContext;
 import io.tidemark.node.issue.support.ReservationResult;
-import io.tidemark.node.log.ArchiveOutage;
 import io.tidemark.node.log.Proposal;
 import io.tidemark.node.log.QuorumRead;
+import io.tidemark.node.log.Undecided;
 import io.tidemark.node.service.IdIssuing.BlockingRunner;
 import io.tidemark.node.service.IdText;
 import io.tidemark.node.service.Idempotency;
@@ -28,15 +29,17 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * Takes one request with a ref or an idempotency key through its {@linkplain IdempotentStep steps}.
- * {@link IdempotentCommands} builds the command, and {@link IdempotentOutcomes} reads its outcome.
+ * Takes one request with a ref, an idempotency key or unprinted series through its {@linkplain
+ * IdempotentStep steps}. {@link IdempotentCommands} builds the command, and {@link
+ * IdempotentOutcomes} reads its outcome.
  *
  * <ol>
  *   <li>IDs are returned only if the replicated state has recorded them. Sequence values are
  *       reserved by the command that records them; other IDs are returned only if their command
  *       won.
  *   <li>A command whose result was lost can therefore be proposed again, by any node, any number of
- *       times.
+ *       times. Without a key, it skips the numbers of its first attempt if another request has
+ *       overtaken that.
  *   <li>IDs are formatted from the stored record, identically on every node.
  * </ol>
  *
@@ -57,6 +60,9 @@ final class IdempotentRequest {
   private final QuorumRead quorumRead;
   private final long deadlineNanos;
 
+  /** The same for all proposals, so that unprinted series recognize a retry without a key. */
+  private final long nonce;
+
   /** Whether an earlier proposal may have taken effect or still may. */
   private boolean mayHaveEffect;
 
@@ -71,6 +77,10 @@ final class IdempotentRequest {
     this.freshIds = freshIds;
     this.quorumRead = freshIds.quorumRead();
     this.deadlineNanos = context.leaderTracker().changeDeadlineNanos();
+    this.nonce =
+        request.idempotency() == null
+            ? context.proposer().unrepeatableNonce(context.ticker().nanos())
+            : context.proposer().nextNonce();
   }
 
   /** Starts the request. In the common case no thread waits, and the first proposal settles it. */
@@ -88,11 +98,11 @@ final class IdempotentRequest {
 
   /** Returns the command to propose, or empty if the request needs a thread. */
   private Optional<Propose> prepareWithoutBlocking() {
-    if (request.date() != null || request.count() > ASYNC_COUNT_MAX) {
-      return Optional.empty();
-    }
     NamespaceRecord namespace = commands.namespaceOf(request);
-    if (namespace == null || isSlowlyPrinted(namespace)) {
+    if (namespace == null
+        || request.date() != null
+        || (request.count() > ASYNC_COUNT_MAX && !isCheapList(namespace))
+        || isSlowlyPrinted(namespace)) {
       return Optional.empty();
     }
     IdempotentStep step = commands.firstStep(request, namespace);
@@ -107,12 +117,18 @@ final class IdempotentRequest {
         : Optional.empty();
   }
 
+  /** Unprinted series are formatted later, but each must be looked up if there is no room. */
+  private boolean isCheapList(NamespaceRecord namespace) {
+    return SeriesCounters.areIn(namespace)
+        && !new SeriesRoom(context.disk(), context.shares()).isFull(request.tenant());
+  }
+
   /** Proposes the command once. If that doesn't settle the request, it continues on a thread. */
   private CompletableFuture<Result<IssuedIds>> proposeAsync(Propose step) {
     mayHaveEffect = true;
     return context
         .proposer()
-        .propose(step.command(), request.context())
+        .propose(step.command(), nonce, request.context())
         .thenCompose(proposal -> {
           if (!ReservationResult.isOutsidePeriod(proposal, context.periodClock())
               && proposal instanceof Proposal.Decided decided
@@ -178,7 +194,9 @@ final class IdempotentRequest {
       Proposal proposal =
           context
               .leaderTracker()
-              .await(context.proposer().attempt(step.command(), request.context()), deadlineNanos);
+              .await(
+                  context.proposer().attempt(step.command(), nonce, request.context()),
+                  deadlineNanos);
       if (request.date() == null
           && ReservationResult.isOutsidePeriod(proposal, context.periodClock())
           && commands.firstStep(request, step.namespace()) instanceof Propose later
@@ -213,7 +231,7 @@ final class IdempotentRequest {
   }
 
   private Problem undecided(String detail) {
-    return withEffect(Problem.unavailable(ArchiveOutage.codeOf(detail), detail));
+    return withEffect(Problem.unavailable(Undecided.codeOf(detail), detail));
   }
 
   /** A temporary failure doesn't show that an earlier proposal has had no effect. */

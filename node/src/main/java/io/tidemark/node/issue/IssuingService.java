@@ -1,11 +1,15 @@
 package io.tidemark.node.issue;
 
+import io.tidemark.core.namespace.NamespaceRecord;
+import io.tidemark.core.series.SeriesCounters;
 import io.tidemark.core.value.NamespaceKey;
 import io.tidemark.core.value.NamespaceName;
 import io.tidemark.core.value.TenantId;
+import io.tidemark.node.issue.support.IdGenerator;
 import io.tidemark.node.log.LeaderTracker;
 import io.tidemark.node.log.QuorumRead;
 import io.tidemark.node.log.ReplicatedLog;
+import io.tidemark.node.log.Undecided;
 import io.tidemark.node.service.IdIssuing;
 import io.tidemark.node.service.IdIssuing.BlockingRunner;
 import io.tidemark.node.service.IdText;
@@ -18,7 +22,6 @@ import io.tidemark.node.service.request.Result;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Consumer;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -102,7 +105,13 @@ public final class IssuingService implements IdIssuing {
     CompletableFuture<Result<IssuedIds>> issued = null;
     try {
       issued = route(freshIds, request, blocking);
-      return issued.whenComplete((_, _) -> place.release());
+      return issued.whenComplete((result, _) -> {
+        place.release();
+        if (result instanceof Result.Failure<IssuedIds>(Problem problem)
+            && Undecided.isOverload(problem)) {
+          waiters.refuse(request.context().caller(), problem);
+        }
+      });
     } finally {
       if (issued == null) {
         place.release();
@@ -119,8 +128,17 @@ public final class IssuingService implements IdIssuing {
             ? task ->
                 runner.run(() -> request.context().running().issueInTurn(request.tenant(), task))
             : runner;
-    if (request.idempotency() != null) {
+    if (request.idempotency() != null || !request.seriesList().isEmpty()) {
       return new IdempotentRequest(request, freshIds).start(blocking);
+    }
+    if (!request.series().isEmpty() && request.source() instanceof Source.OfNamespace) {
+      NamespaceRecord namespace = freshIds.namespaceOf(request);
+      if (namespace == null) {
+        return blocking.run(() -> routeAfterRead(freshIds, request));
+      }
+      if (SeriesCounters.areIn(namespace)) {
+        return new IdempotentRequest(request, freshIds).start(blocking);
+      }
     }
     if (request.corrects() != null) {
       return failed(IdempotentCommands.CORRECTS_WITHOUT_DOCUMENT);
@@ -137,24 +155,35 @@ public final class IssuingService implements IdIssuing {
         : afterReservation(freshIds, request, blocking);
   }
 
+  /** Routes a request whose namespace may just have been created through another node. Blocks. */
+  private Result<IssuedIds> routeAfterRead(FreshIds freshIds, IssueRequest request) {
+    Problem unconfirmed = quorumRead.confirm(leaderTracker.deadlineNanos());
+    if (unconfirmed != null) {
+      return Result.failure(unconfirmed);
+    }
+    return freshIds.namespaceOf(request) == null
+        ? Result.failure(freshIds.unresolved(request))
+        : route(freshIds, request, BlockingRunner.CALLING_THREAD).join();
+  }
+
   /** Waits for a reservation, without a thread if possible. */
   private CompletableFuture<Result<IssuedIds>> afterReservation(
       FreshIds freshIds, IssueRequest request, BlockingRunner blocking) {
     long deadline = leaderTracker.deadlineNanos();
-    Supplier<Result<IssuedIds>> onThread =
-        () -> IssuedIds.from(freshIds.generate(request, deadline));
-    var reservation = freshIds.joinReservation(request);
-    if (reservation.isEmpty()) {
-      return blocking.run(onThread);
+    IdGenerator generator = freshIds.generatorOf(request);
+    var ids = generator == null ? null : generator.join(request.count());
+    if (ids == null) {
+      return blocking.run(() -> IssuedIds.from(freshIds.generate(request, deadline)));
     }
-    CompletableFuture<@Nullable Consumer<IdText>> ids = reservation.get();
     // If the reservation fails, for example without a leader or after a rule change, the request
     // continues on a thread of its own.
     joined.add(new Joined(ids, deadline));
     return ids.thenCompose(writer ->
         writer != null
             ? CompletableFuture.completedFuture(Result.of(IssuedIds.of(writer)))
-            : CompletableFuture.supplyAsync(onThread, Thread::startVirtualThread));
+            : CompletableFuture.supplyAsync(
+                () -> IssuedIds.from(freshIds.generate(request, generator, deadline)),
+                Thread::startVirtualThread));
   }
 
   /**

@@ -6,13 +6,13 @@ import io.tidemark.core.fault.FaultHandler;
 import io.tidemark.core.issuer.IssuerRecord;
 import io.tidemark.core.state.ClusterRecord;
 import io.tidemark.core.value.NodeName;
-import io.tidemark.node.cluster.counter.CounterRounds;
 import io.tidemark.node.cluster.exchange.CounterFrames;
 import io.tidemark.node.cluster.exchange.CounterStreams;
 import io.tidemark.node.cluster.exchange.ExchangeClient;
 import io.tidemark.node.cluster.exchange.PeerIdentity;
 import io.tidemark.node.cluster.exchange.PeerRpc;
 import io.tidemark.node.cluster.exchange.WrongPeerException;
+import io.tidemark.node.cluster.read.Rounds;
 import io.tidemark.node.cluster.tls.PeerTransport;
 import io.tidemark.node.config.HostPort;
 import io.tidemark.node.config.IssuerConfig;
@@ -115,7 +115,7 @@ public final class KnownVoters implements AutoCloseable {
         });
   }
 
-  /** Runs a {@linkplain CounterRounds round} through the current voter. */
+  /** Runs a {@linkplain Rounds round} through the current voter. */
   public CompletableFuture<?> forward(List<CounterCall> group) {
     Voter voter = current;
     return counters.send(voter.name(), voter.address(), CounterFrames.NO_TERM, group);

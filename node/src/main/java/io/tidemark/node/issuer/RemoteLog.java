@@ -16,7 +16,7 @@ import io.tidemark.node.cluster.exchange.IssuerPropose;
 import io.tidemark.node.cluster.exchange.PeerRpc;
 import io.tidemark.node.cluster.exchange.Propose;
 import io.tidemark.node.cluster.process.MinimumLevel;
-import io.tidemark.node.cluster.read.ReadPoints;
+import io.tidemark.node.cluster.read.Rounds;
 import io.tidemark.node.cluster.watch.LeaderWatch;
 import io.tidemark.node.log.ReplicatedLog;
 import io.tidemark.node.log.ReplicatedLog.ReadPoint;
@@ -25,6 +25,7 @@ import io.tidemark.node.support.failure.Causes;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -50,7 +51,7 @@ public final class RemoteLog implements ReplicatedLog {
   private final CachedState state;
   private final String processNonce;
   private final FaultHandler faults;
-  private final ReadPoints readPoints = new ReadPoints(this::round);
+  private final LongFunction<CompletableFuture<ReadPoint>> reads;
   private final LeaderWatch leaders;
   private volatile @Nullable NodeName leader;
   private volatile IncarnationNumber incarnation = IncarnationNumber.NONE;
@@ -69,6 +70,7 @@ public final class RemoteLog implements ReplicatedLog {
     this.state = state;
     this.processNonce = processNonce;
     this.faults = faults;
+    this.reads = Rounds.ofReads(this::round, 1, ticker);
     this.leaders = new LeaderWatch(() -> leader, ticker);
   }
 
@@ -129,7 +131,7 @@ public final class RemoteLog implements ReplicatedLog {
 
   @Override
   public CompletableFuture<ReadPoint> readPoint(long timeoutMillis) {
-    return readPoints.read(timeoutMillis);
+    return reads.apply(timeoutMillis);
   }
 
   private CompletableFuture<ReadPoint> round() {

@@ -68,7 +68,7 @@ public final class AdaptiveTimeoutLog implements LogWriter {
     switch (submission) {
       case Submission.Committed _ -> extendedMillis = doubledMillis;
       case Submission.Unknown(String detail)
-          when ArchiveOutage.codeOf(detail) != Problem.Code.ARCHIVE_UNAVAILABLE ->
+          when Undecided.codeOf(detail) != Problem.Code.ARCHIVE_UNAVAILABLE ->
           extendedMillis = appliedIndex.getAsLong() > begunIndex ? doubledMillis : 0;
       // A refusal, or a wait for the archive, says nothing about the speed of the log.
       case Submission.Unknown _, Submission.Refused _ -> {}

@@ -1,7 +1,5 @@
 package io.tidemark.node.log;
 
-import io.tidemark.node.service.request.Problem;
-
 /**
  * Marks a submission that failed because the archive is behind. Nodes exchange only a text about
  * such a failure, so this class both writes the text and recognizes it.
@@ -25,8 +23,7 @@ public final class ArchiveOutage {
     return MARK + cause;
   }
 
-  /** Returns the problem code for the detail of any undecided proposal. */
-  public static Problem.Code codeOf(String detail) {
-    return detail.startsWith(MARK) ? Problem.Code.ARCHIVE_UNAVAILABLE : Problem.Code.NO_QUORUM;
+  static boolean isMarked(String detail) {
+    return detail.startsWith(MARK);
   }
 }

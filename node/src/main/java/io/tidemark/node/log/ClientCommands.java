@@ -10,6 +10,7 @@ import io.tidemark.core.compensation.CompensationCommand;
 import io.tidemark.core.document.IdempotentCommand;
 import io.tidemark.core.lease.LeaseCommand;
 import io.tidemark.core.line.LineCommand;
+import io.tidemark.core.series.SeriesCommand;
 import io.tidemark.core.state.View;
 import io.tidemark.core.tenant.TenantCommand;
 import io.tidemark.core.transaction.TransactionCommand;
@@ -169,10 +170,15 @@ public final class ClientCommands {
         yield new Committed<>(expected.cast(outcome), position);
       }
       case Proposal.Refused(String detail) ->
-          throw ProblemException.unavailable(ArchiveOutage.codeOf(detail), detail);
+          throw undecided(context, Problem.unavailable(Undecided.codeOf(detail), detail));
       case Proposal.Unknown(String detail) ->
-          throw ProblemException.unknown(ArchiveOutage.codeOf(detail), detail, true);
+          throw undecided(context, Problem.unknown(Undecided.codeOf(detail), detail, true));
     };
+  }
+
+  private static ProblemException undecided(RequestContext context, Problem problem) {
+    return new ProblemException(
+        Undecided.isOverload(problem) ? context.running().refuse(problem) : problem);
   }
 
   /** Returns whether the command is sent too often to apply it twice. */
@@ -180,6 +186,7 @@ public final class ClientCommands {
     return switch (command) {
       case IdempotentCommand.Execute execute -> isFrequent(execute.command());
       case LineCommand.ReserveRange _,
+          SeriesCommand.Take _,
           IdempotentCommand.BindRef _,
           IdempotentCommand.BindId _,
           IdempotentCommand.KeepIds _,
@@ -240,7 +247,7 @@ public final class ClientCommands {
 
   private static boolean isRefusedByArchive(Proposal proposal) {
     return proposal instanceof Proposal.Refused(String detail)
-        && ArchiveOutage.codeOf(detail) == Problem.Code.ARCHIVE_UNAVAILABLE;
+        && Undecided.codeOf(detail) == Problem.Code.ARCHIVE_UNAVAILABLE;
   }
 
   private static Proposal afterUnknown(Proposal.Decided decided) {

@@ -5,8 +5,12 @@ import io.tidemark.core.command.Command;
 import io.tidemark.core.compensation.CompensationCommand;
 import io.tidemark.core.document.IdempotentCommand;
 import io.tidemark.core.encryption.EncryptionCommand;
+import io.tidemark.core.line.LineCommand;
 import io.tidemark.core.namespace.NamespaceCommand;
+import io.tidemark.core.namespace.NamespaceRule;
+import io.tidemark.core.namespace.SequenceRule;
 import io.tidemark.core.register.RegisterCommand;
+import io.tidemark.core.series.SeriesCommand;
 import io.tidemark.core.tenant.TenantCommand;
 import io.tidemark.core.transaction.TransactionCommand;
 import io.tidemark.node.config.Limit;
@@ -25,14 +29,17 @@ final class CommandWeights {
    */
   private static final int TEXT_COMMAND_WEIGHT = 50;
 
+  /** The weight of a rule like a Redis key's, whose only text is its description. */
+  private static final int SHORT_RULE_WEIGHT = 4;
+
   /** The weight of one public key or claim value of a token issuer, which has up to a kilobyte. */
   private static final int JWK_WEIGHT = 3;
 
   /** This many generated IDs count as one plain command. */
   private static final int IDS_PER_WEIGHT = 4;
 
-  /** This much padding counts as one plain command. */
-  private static final int PADDING_BYTES_PER_WEIGHT = 256;
+  /** This many bytes of padding or of names count as one plain command. */
+  private static final int BYTES_PER_WEIGHT = 256;
 
   /**
    * Bounds the size of an entry's replies. However small a command is, its reply carries the whole
@@ -56,6 +63,8 @@ final class CommandWeights {
               + weightOf(c.wanted(), wanted -> wanted.place().ids().size());
       case TransactionCommand.Commit c -> 1 + weightOf(c.places(), place -> place.ids().size());
       case TenantCommand.PurgeRows c -> 1 + c.keys().list().size() / ROWS_PER_COST;
+      case LineCommand.CreateCounter _ -> 2;
+      case SeriesCommand c -> 1 + seriesIn(c) / ROWS_PER_COST;
       case IdempotentCommand.Execute c -> costOf(c.command());
       default -> 1;
     };
@@ -72,7 +81,9 @@ final class CommandWeights {
 
   private static int requestWeightOf(Command command) {
     return switch (command) {
-      case NamespaceCommand.PutNamespace _ -> TEXT_COMMAND_WEIGHT;
+      case NamespaceCommand.PutNamespace c ->
+          isShort(c.rule()) ? SHORT_RULE_WEIGHT : TEXT_COMMAND_WEIGHT;
+      case LineCommand.CreateCounter c -> requestWeightOf(c.put());
       case CompensationCommand.Register c -> TEXT_COMMAND_WEIGHT + c.scope().size() / 2;
       case TransactionCommand.Reserve c ->
           1
@@ -87,11 +98,39 @@ final class CommandWeights {
       case RegisterCommand.Import c -> 1 + c.rows().size() + c.scope().patterns().size() / 2;
       case RegisterCommand.Resume c -> 1 + c.marks().size();
       case TenantCommand.PurgeRows c -> 1 + c.keys().list().size();
-      case EncryptionCommand.PadLog c -> 1 + c.bytes() / PADDING_BYTES_PER_WEIGHT;
+      case EncryptionCommand.PadLog c -> 1 + c.bytes() / BYTES_PER_WEIGHT;
       case IdempotentCommand.Execute c -> requestWeightOf(c.command());
+      case SeriesCommand c ->
+          1 + Math.max(seriesIn(c) / IDS_PER_WEIGHT, nameBytes(c) / BYTES_PER_WEIGHT);
       case IdempotentCommand.KeepIds c -> 1 + c.ids().size() / IDS_PER_WEIGHT;
       default -> 1;
     };
+  }
+
+  private static int seriesIn(SeriesCommand command) {
+    return switch (command) {
+      case SeriesCommand.Take c -> c.series().size();
+      case SeriesCommand.Seed c -> c.series().size();
+      case SeriesCommand.Delete c -> c.series().size();
+      case SeriesCommand.Raise _ -> 1;
+    };
+  }
+
+  /** Assumes the three bytes that UTF-8 takes for a character at most. */
+  private static int nameBytes(SeriesCommand command) {
+    return 3
+        * switch (command) {
+          case SeriesCommand.Take c -> c.series().stream().mapToInt(String::length).sum();
+          case SeriesCommand.Seed c ->
+              c.series().stream().mapToInt(last -> last.name().length()).sum();
+          case SeriesCommand.Raise c -> c.series().length();
+          case SeriesCommand.Delete _ -> 0;
+        };
+  }
+
+  private static boolean isShort(NamespaceRule rule) {
+    SequenceRule sequence = rule.sequence();
+    return rule.labels().isEmpty() && sequence != null && sequence.template() == null;
   }
 
   /** Returns what the items of a transaction add to the weight of its command. */

@@ -3,8 +3,10 @@ package io.tidemark.node.log;
 import io.tidemark.clock.Ticker;
 import io.tidemark.node.config.Limit;
 import io.tidemark.node.config.NodeLimits;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Decides whether a request should wait for a leader. It should during an election, but once no
@@ -58,6 +60,16 @@ public final class LeaderTracker {
     CompletableFuture<Proposal> bounded = attempt.result().copy();
     var _ = attempt.sent().thenRun(() -> startTimeout(bounded, deadlineNanos));
     return bounded.join();
+  }
+
+  /** Returns a proposal's result, or null if there is none by the deadline. Blocks. */
+  public @Nullable Proposal awaitUntil(CompletableFuture<Proposal> result, long deadlineNanos) {
+    long millis = Math.max(0, millisUntil(deadlineNanos));
+    return result
+        .thenApply(Optional::of)
+        .completeOnTimeout(Optional.empty(), millis, TimeUnit.MILLISECONDS)
+        .join()
+        .orElse(null);
   }
 
   private void startTimeout(CompletableFuture<Proposal> proposal, long deadlineNanos) {

@@ -18,6 +18,7 @@ import io.tidemark.core.value.TenantId;
 import io.tidemark.node.config.Limit;
 import io.tidemark.node.config.NodeLimits;
 import io.tidemark.node.log.Submission.Committed;
+import io.tidemark.node.service.request.BargingLock;
 import io.tidemark.node.service.request.RequestContext;
 import io.tidemark.node.service.request.Shares;
 import java.time.InstantSource;
@@ -27,6 +28,7 @@ import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.Condition;
 import java.util.function.LongConsumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -58,6 +60,9 @@ public final class Proposer {
   /** The limit on entries in flight while the log holds their replies. */
   private static final int HELD_ENTRIES_MAX = 64;
 
+  /** If another entry commits this long after one was sent, there was a quorum meanwhile. */
+  private static final long QUORUM_PROOF_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
+
   private final LogWriter log;
   private final NodeName self;
   private final InstantSource wall;
@@ -66,7 +71,8 @@ public final class Proposer {
   private final FaultHandler faults;
   private final AtomicLong nonces;
   private final BatchTimer timer;
-  private final Object lock = new Object();
+  private final BargingLock lock = new BargingLock();
+  private final Condition entryReturned = lock.newCondition();
   private final TenantQueue<Pending> queue = new TenantQueue<>();
   private final LoadLimit loadLimit = new LoadLimit();
   private final BatchPace pace = new BatchPace();
@@ -84,6 +90,7 @@ public final class Proposer {
   private boolean closed;
   private volatile IncarnationNumber incarnation = IncarnationNumber.NONE;
   private volatile long lastDecidedMillis;
+  private volatile long lastCommitNanos;
   private volatile @Nullable LongConsumer durations;
 
   /**
@@ -116,6 +123,7 @@ public final class Proposer {
     this.limits = limits;
     this.faults = faults;
     this.timer = timer;
+    this.lastCommitNanos = ticker.nanos();
     this.nonces = new AtomicLong(firstNonce);
   }
 
@@ -126,7 +134,7 @@ public final class Proposer {
 
   /** Sets whether the cluster has several tenants. A sole tenant is never held back. */
   public void setShared(boolean several) {
-    synchronized (lock) {
+    try (var _ = lock.hold()) {
       shared = several;
       limitLoad();
     }
@@ -155,6 +163,14 @@ public final class Proposer {
   public long nextNonce() {
     long nonce = nonces.incrementAndGet();
     return nonce == 0 ? nextNonce() : nonce;
+  }
+
+  /**
+   * Returns a nonce for a command whose retry gets the same values. A machine that was resumed from
+   * an image of its memory would count the same nonces again.
+   */
+  public long unrepeatableNonce(long nowNanos) {
+    return nextNonce() + nowNanos * 0x9E3779B97F4A7C15L;
   }
 
   /** Proposes a command with a new nonce. */
@@ -204,12 +220,12 @@ public final class Proposer {
         && !(pending.command instanceof IssuerCommand.Register)) {
       return refuse(pending, "the node is not registered yet");
     }
-    synchronized (lock) {
+    try (var _ = lock.hold()) {
       if (closed) {
         return refuse(pending, "the node is stopping");
       }
       if (!hasRoom(pending.tenant())) {
-        return refuse(pending, "too many commands are already queued");
+        return refuse(pending, Undecided.overload("too many commands are already queued"));
       }
       queue.add(pending);
       pace.queued(queue.readyCount());
@@ -231,13 +247,13 @@ public final class Proposer {
   /** Waits until nothing is queued or in flight, or the time is up. */
   public void awaitQuiet(long millisMax) throws InterruptedException {
     long begunNanos = ticker.nanos();
-    synchronized (lock) {
+    try (var _ = lock.hold()) {
       while (pace.entriesInFlight() > 0 || queue.size() > 0) {
         long leftMillis = millisMax - millisSince(begunNanos);
         if (leftMillis <= 0) {
           return;
         }
-        lock.wait(leftMillis);
+        entryReturned.await(leftMillis, TimeUnit.MILLISECONDS);
       }
     }
   }
@@ -245,7 +261,7 @@ public final class Proposer {
   /** Refuses queued and future commands. Entries in flight complete normally. */
   public void close() {
     List<Pending> left;
-    synchronized (lock) {
+    try (var _ = lock.hold()) {
       closed = true;
       left = queue.dropAll();
     }
@@ -262,7 +278,7 @@ public final class Proposer {
    * recursion when an entry completes immediately.
    */
   private void flush() {
-    synchronized (lock) {
+    try (var _ = lock.hold()) {
       if (flushing) {
         return;
       }
@@ -273,7 +289,7 @@ public final class Proposer {
       while (!ended) {
         List<Pending> batch;
         long load = 0;
-        synchronized (lock) {
+        try (var _ = lock.hold()) {
           if (!maySend()) {
             flushing = false;
             ended = true;
@@ -296,7 +312,7 @@ public final class Proposer {
       startTimer();
     } finally {
       if (!ended) {
-        synchronized (lock) {
+        try (var _ = lock.hold()) {
           flushing = false;
         }
       }
@@ -308,7 +324,7 @@ public final class Proposer {
     CompletableFuture<Boolean> sent;
     long batch;
     long millis;
-    synchronized (lock) {
+    try (var _ = lock.hold()) {
       if (queue.readyCount() == 0 || waiting != null) {
         return;
       }
@@ -321,7 +337,7 @@ public final class Proposer {
   }
 
   private void stopWaiting(long batch) {
-    synchronized (lock) {
+    try (var _ = lock.hold()) {
       if (batch != batchesSent) {
         return;
       }
@@ -373,11 +389,26 @@ public final class Proposer {
         submitted(batch, as, now)
             .whenComplete((submission, thrown) -> {
               Submission result =
-                  thrown == null ? submission : new Submission.Unknown(thrown.toString());
+                  thrown == null
+                      ? explained(submission, sentNanos)
+                      : new Submission.Unknown(thrown.toString());
               makeRoom(batch, result, load, millisSince(sentNanos));
               completeBatch(batch, as, now, result);
             });
     batch.forEach(pending -> pending.sent.complete(true));
+  }
+
+  /** An entry that times out while others commit has waited for them, and not for a quorum. */
+  private Submission explained(Submission submission, long sentNanos) {
+    if (submission instanceof Committed) {
+      lastCommitNanos = ticker.nanos();
+    }
+    return submission instanceof Submission.Unknown(String detail)
+            && !ArchiveOutage.isMarked(detail)
+            && millisSince(sentNanos) >= limits.get(Limit.PROPOSAL_MILLIS_MAX)
+            && lastCommitNanos - sentNanos >= QUORUM_PROOF_NANOS
+        ? new Submission.Unknown(Undecided.overload(detail))
+        : submission;
   }
 
   /** If the log throws, it is unknown whether it accepted the entry. */
@@ -408,7 +439,7 @@ public final class Proposer {
 
   private void makeRoom(List<Pending> returned, Submission result, long load, long entryMillis) {
     List<Pending> dropped = new ArrayList<>();
-    synchronized (lock) {
+    try (var _ = lock.hold()) {
       if (shared && result instanceof Committed committed) {
         long cost = returned.stream().mapToLong(Pending::cost).sum();
         loadLimit.route(committed.position().term(), log.holdsReplies());
@@ -429,13 +460,13 @@ public final class Proposer {
       if (heldBack) {
         pace.queued(queue.readyCount());
       }
-      lock.notifyAll();
+      entryReturned.signalAll();
     }
     flush();
     String why =
         result instanceof Submission.Unknown(String detail)
             ? detail
-            : "this tenant has queued more than the log can take in time";
+            : Undecided.overload("this tenant has queued more than the log can take in time");
     dropped.forEach(pending -> pending.result.complete(new Proposal.Refused(why)));
   }
 

@@ -82,7 +82,7 @@ public final class ReadGate {
         case Proposal.Unknown unknown -> detail = unknown.detail();
       }
       // An election is worth waiting for, but an outage of the store is not.
-      Problem.Code code = ArchiveOutage.codeOf(detail);
+      Problem.Code code = Undecided.codeOf(detail);
       if (code == Problem.Code.ARCHIVE_UNAVAILABLE
           || leaderTracker.isLost()
           || leaderTracker.millisUntil(deadline) <= RETRY_MILLIS) {

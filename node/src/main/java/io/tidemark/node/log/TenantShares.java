@@ -14,6 +14,8 @@ import io.tidemark.core.limit.TableLimits;
 import io.tidemark.core.line.GapRecord;
 import io.tidemark.core.line.LineKey;
 import io.tidemark.core.line.RangeKey;
+import io.tidemark.core.line.SeriesKey;
+import io.tidemark.core.series.UnprintedSeries;
 import io.tidemark.core.state.AgeRecord;
 import io.tidemark.core.state.HistoryLimits;
 import io.tidemark.core.state.IdempotencyRecordKey;
@@ -60,6 +62,12 @@ public final class TenantShares {
           RefKey::tenant,
           TenantShares::never);
 
+  public static final Share<SeriesKey> SERIES =
+      new Share<>(
+          UnprintedSeries.TABLE,
+          tenant -> new SeriesKey(tenant, 0, RequestHash.LOWEST),
+          SeriesKey::tenant,
+          TenantShares::never);
   public static final Share<TransactionKey> TRANSACTIONS =
       new Share<>(
           TransactionRecord.TABLE,

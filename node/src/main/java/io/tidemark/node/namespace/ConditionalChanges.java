@@ -2,10 +2,9 @@ package io.tidemark.node.namespace;
 
 import io.tidemark.core.namespace.NamespaceRecord;
 import io.tidemark.core.namespace.NamespaceRules;
-import io.tidemark.core.namespace.Precondition;
-import io.tidemark.core.value.FeatureLevel;
 import io.tidemark.core.value.NamespaceKey;
 import io.tidemark.core.value.NamespaceName;
+import io.tidemark.core.value.Precondition;
 import io.tidemark.node.log.ClusterState;
 import io.tidemark.node.namespace.NamespaceService.Change;
 import io.tidemark.node.service.request.Problem;
@@ -61,12 +60,10 @@ final class ConditionalChanges {
     }
   }
 
-  private Precondition asStored(@Nullable NamespaceRecord stored) {
+  private static Precondition asStored(@Nullable NamespaceRecord stored) {
     if (stored != null && !stored.deleted()) {
       return new Precondition.AtGeneration(stored.generation());
     }
-    return state.featureLevel() < FeatureLevel.KEPT_FIELDS
-        ? new Precondition.Absent()
-        : new Precondition.AbsentSince(stored == null ? 0 : stored.generation());
+    return new Precondition.AbsentSince(stored == null ? 0 : stored.generation());
   }
 }

@@ -12,6 +12,7 @@ import io.tidemark.layout.NanoIdText;
 import io.tidemark.layout.ObjectIdLayout;
 import io.tidemark.layout.ObjectIdText;
 import io.tidemark.layout.SnowflakeLayout;
+import io.tidemark.layout.TimestampLayout;
 import io.tidemark.layout.TypeIdText;
 import io.tidemark.layout.UlidLayout;
 import io.tidemark.layout.UlidText;
@@ -80,6 +81,7 @@ final class ExampleIds {
             ObjectIdLayout.least(mark, counter));
       }
       case NANOID -> NanoIdText.format(random.nextLong(), random.nextLong());
+      case TIMESTAMP -> DecimalText.format(TimestampLayout.start(millis, counter));
       case SNOWFLAKE, SNOWFLAKE53, SEQUENCE ->
           throw new IllegalArgumentException("no example of kind " + kind);
     };

@@ -96,7 +96,7 @@ final class LineDemand {
 
   private void measureSamples(UseSamples samples, long total) {
     passedMillis = nowMillis - samples.older().millis();
-    taken = total - samples.older().total();
+    taken = Math.max(0, total - samples.older().total());
     takenRecently = samples.takenAfter(nowMillis - RECENT_MILLIS, total);
     shortestMillis = taken < FORECAST_NUMBERS ? YOUNG_MILLIS : BUSY_YOUNG_MILLIS;
   }

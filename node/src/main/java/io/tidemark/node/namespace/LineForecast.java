@@ -7,6 +7,7 @@ import io.tidemark.core.line.LineRecord;
 import io.tidemark.core.line.Lines;
 import io.tidemark.core.namespace.ClosedBooks;
 import io.tidemark.core.namespace.NamespaceRecord;
+import io.tidemark.core.namespace.SequenceMode;
 import io.tidemark.core.namespace.SequenceRule;
 import io.tidemark.core.state.View;
 import io.tidemark.core.value.PeriodLabel;
@@ -38,7 +39,7 @@ final class LineForecast {
           .collect(Collectors.toUnmodifiableSet());
 
   /** This many values last for decades at a million a second. */
-  private static final long ENDLESS_VALUES = 1_000_000_000_000_000L;
+  static final long ENDLESS_VALUES = 1_000_000_000_000_000L;
 
   /** There can be millions of series, so the demand of one with more left isn't watched. */
   private static final double FRESH_SERIES_SHARE = 0.9;
@@ -79,6 +80,9 @@ final class LineForecast {
           .mapToObj(end -> Outlook.ofLayout(Instant.ofEpochMilli(end), now))
           .toList();
     }
+    if (rule.hasUnprintedSeries()) {
+      return List.of();
+    }
     List<Outlook> found = new ArrayList<>();
     PeriodCalendar.of(rule)
         .ifPresent(calendar -> {
@@ -88,6 +92,18 @@ final class LineForecast {
           }
         });
     return List.copyOf(found);
+  }
+
+  /**
+   * Returns whether a namespace is a plain counter without a limit. Most are, and below {@link
+   * #ENDLESS_VALUES} their increments change nothing worth knowing.
+   */
+  static boolean isEndless(NamespaceRecord namespace) {
+    SequenceRule rule = namespace.rule().sequence();
+    return rule != null
+        && RedisKeyService.isPlain(rule)
+        && rule.mode() == SequenceMode.MONOTONIC
+        && rule.max() == SequenceRule.VALUE_MAX;
   }
 
   private List<Line> openLines(

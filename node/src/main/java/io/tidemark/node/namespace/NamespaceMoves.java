@@ -6,13 +6,16 @@ import io.tidemark.core.command.Outcome;
 import io.tidemark.core.document.IdempotentCommand;
 import io.tidemark.core.document.IdempotentOutcome;
 import io.tidemark.core.line.LineCommand;
+import io.tidemark.core.line.LineOutcome;
 import io.tidemark.core.namespace.NamespaceOutcome;
+import io.tidemark.core.namespace.NamespaceRecord;
 import io.tidemark.core.register.RegisterCommand;
 import io.tidemark.core.restore.RestoreCommand;
 import io.tidemark.core.transaction.TransactionOutcome;
 import io.tidemark.core.value.NamespaceKey;
 import io.tidemark.core.value.NamespaceName;
 import io.tidemark.core.value.TenantId;
+import java.util.BitSet;
 import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
@@ -27,6 +30,12 @@ public final class NamespaceMoves {
   /** More moves are forgotten, and count as a change of everything. */
   private static final int MOVES_MAX = 200_000;
 
+  /** Limits the set of endless counters to 4 MiB. */
+  private static final int ENDLESS_NUMBERS_MAX = 1 << 25;
+
+  /** By their numbers, the counters that are {@linkplain LineForecast#isEndless endless}. */
+  private final BitSet endless = new BitSet();
+
   /** Null if anything may have changed. */
   private @Nullable Set<Move> moves;
 
@@ -39,7 +48,11 @@ public final class NamespaceMoves {
   public void applied(Envelope envelope, Outcome outcome) {
     TenantId tenant = envelope.tenant();
     switch (outcome) {
-      case NamespaceOutcome.NamespacePut put -> add(new Move(put.namespace().key(), null));
+      case LineOutcome.RangeReserved reserved when isEndless(reserved) -> {}
+      case NamespaceOutcome.NamespacePut put -> {
+        setEndless(put.namespace(), false);
+        add(new Move(put.namespace().key(), null));
+      }
       case NamespaceOutcome.NamespaceDeleted deleted ->
           add(new Move(deleted.tombstone().key(), null));
       case TransactionOutcome.TransactionStored stored ->
@@ -59,6 +72,8 @@ public final class NamespaceMoves {
       case IdempotentCommand.BindRef bind -> applied(tenant, bind.reservation());
       case LineCommand.ReserveRange reserve ->
           add(tenant, reserve.namespace(), reserve.details().series());
+      case LineCommand.CreateCounter create ->
+          add(new Move(new NamespaceKey(tenant, create.put().namespace()), null));
       case LineCommand.SkipValues skip -> add(tenant, skip.namespace(), skip.series());
       case LineCommand.RaiseHighWaterMark raise -> add(tenant, raise.namespace(), "");
       case RegisterCommand.Import imported ->
@@ -82,8 +97,22 @@ public final class NamespaceMoves {
     }
   }
 
+  /** Sets whether a namespace's reservations are ignored, until its rule changes. */
+  synchronized void setEndless(NamespaceRecord namespace, boolean is) {
+    if (namespace.number() < ENDLESS_NUMBERS_MAX) {
+      endless.set((int) namespace.number(), is);
+    }
+  }
+
+  private synchronized boolean isEndless(LineOutcome.RangeReserved reserved) {
+    return reserved.namespaceNumber() < ENDLESS_NUMBERS_MAX
+        && reserved.range().end() < LineForecast.ENDLESS_VALUES
+        && endless.get((int) reserved.namespaceNumber());
+  }
+
   /** Notes that the state was replaced. */
   public synchronized void allChanged() {
+    endless.clear();
     moves = null;
   }
 

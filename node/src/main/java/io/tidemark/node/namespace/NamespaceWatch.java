@@ -289,6 +289,7 @@ public final class NamespaceWatch {
   /** A namespace with series stays, because only a scan could find its nearest end again. */
   private void remember(NamespaceRecord namespace, WatchedNamespace found) {
     NamespaceKey key = namespace.key();
+    moves.setEndless(namespace, found.risks().isEmpty() && LineForecast.isEndless(namespace));
     if (!found.risks().isEmpty() || (Lines.areBySeries(namespace) && !found.outlooks().isEmpty())) {
       watched.put(key, found);
       droppable.remove(key);

@@ -5,14 +5,21 @@ import io.tidemark.core.namespace.NamespaceCommand;
 import io.tidemark.core.namespace.NamespaceOutcome;
 import io.tidemark.core.namespace.NamespaceRecord;
 import io.tidemark.core.namespace.NamespaceRule;
-import io.tidemark.core.namespace.Precondition;
+import io.tidemark.core.namespace.SequenceMode;
+import io.tidemark.core.namespace.SequenceRule;
+import io.tidemark.core.state.View;
 import io.tidemark.core.value.FeatureLevel;
 import io.tidemark.core.value.NamespaceKey;
 import io.tidemark.core.value.NamespaceName;
+import io.tidemark.core.value.Precondition;
+import io.tidemark.core.value.TenantId;
+import io.tidemark.node.issue.StoredNamespaces;
 import io.tidemark.node.log.ClientCommands;
 import io.tidemark.node.log.ClusterState;
 import io.tidemark.node.namespace.NamespaceReadService.Listed;
 import io.tidemark.node.service.request.RequestContext;
+import java.util.Comparator;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Finds and creates the namespaces of Redis keys. */
@@ -29,8 +36,7 @@ public final class RedisKeyService {
   }
 
   /**
-   * Finds the namespace of a Redis key. Below the level of spellings, every key counts as stored
-   * under its folded name, so {@link KeySpelling.Stored} holds only once that namespace exists.
+   * Finds the namespace of a Redis key.
    *
    * @param spelling null for a key that has no other spellings, because its name has a hash
    */
@@ -40,25 +46,110 @@ public final class RedisKeyService {
       @Nullable KeySpelling spelling,
       Consistency consistency) {
     consistency.ensure(state, context);
-    boolean spelled = state.featureLevel() >= FeatureLevel.KEY_SPELLINGS;
-    KeySpelling.Home home =
-        state
-            .ungated()
-            .readLocal(view -> {
-              if (spelling != null) {
-                return spelling.home(view, context.tenant());
-              }
-              return view.table(NamespaceRecord.TABLE).get(new NamespaceKey(context.tenant(), name))
-                      == null
-                  ? new KeySpelling.Vacant(name)
-                  : new KeySpelling.Stored(name);
-            });
-    if (spelled || !(home instanceof KeySpelling.Vacant)) {
-      return home;
+    return state.ungated().readLocal(view -> home(view, context.tenant(), name, spelling));
+  }
+
+  private KeySpelling.Home home(
+      View view, TenantId tenant, NamespaceName name, @Nullable KeySpelling spelling) {
+    if (spelling == null) {
+      return view.table(NamespaceRecord.TABLE).get(new NamespaceKey(tenant, name)) == null
+          ? new KeySpelling.Vacant(name)
+          : new KeySpelling.Stored(name);
     }
-    return consistency == Consistency.LOCAL
-        ? home(context, name, spelling, Consistency.LINEARIZABLE)
-        : new KeySpelling.Stored(name);
+    KeySpelling.Home home = spelling.home(view, tenant);
+    boolean hashed =
+        home instanceof KeySpelling.Stored(NamespaceName stored)
+            && !stored.equals(spelling.folded());
+    List<NamespaceRecord> rivals = hashed ? spelling.rivals(view, tenant) : List.of();
+    return rivals.isEmpty() ? home : higherOf(view, spelling, rivals);
+  }
+
+  /** What this node knows of a key that is about to be incremented. */
+  public sealed interface Known {
+    /**
+     * Its namespace can serve as a key.
+     *
+     * @param frozen whether it always will
+     * @param ranged whether nodes hold its numbers in memory
+     */
+    record Plain(NamespaceName name, boolean frozen, boolean ranged) implements Known {}
+
+    /** Its namespace can serve as a hash. */
+    record Hash(NamespaceName name) implements Known {}
+
+    /** It has no namespace, and {@link #creation} can create this one with the increment. */
+    record New(NamespaceName name) implements Known {}
+
+    /** It needs a closer look. */
+    record Other() implements Known {}
+  }
+
+  /** Looks up a key in what this node has applied. Never blocks. */
+  public Known peek(TenantId tenant, NamespaceName name, @Nullable KeySpelling spelling) {
+    return state
+        .ungated()
+        .readLocal(view ->
+            switch (home(view, tenant, name, spelling)) {
+              case KeySpelling.Stored(NamespaceName stored) -> {
+                NamespaceRecord namespace = StoredNamespaces.find(view, tenant, stored);
+                SequenceRule rule = namespace == null ? null : namespace.rule().sequence();
+                if (rule != null && rule.hasUnprintedSeries() && rule.step() == 1) {
+                  yield new Known.Hash(stored);
+                }
+                yield namespace != null && rule != null && isPlain(rule)
+                    ? new Known.Plain(
+                        stored, namespace.isFrozen(), rule.mode() == SequenceMode.RANGE)
+                    : new Known.Other();
+              }
+              case KeySpelling.Vacant(NamespaceName vacant)
+                  when view.cluster().featureLevel() >= FeatureLevel.DIRECT_INCREMENTS ->
+                  new Known.New(vacant);
+              case KeySpelling.Vacant _, KeySpelling.Refused _ -> new Known.Other();
+            });
+  }
+
+  /** Returns whether a sequence can serve as a Redis key. */
+  public static boolean isPlain(SequenceRule rule) {
+    return !rule.hasUnprintedSeries()
+        && rule.template() == null
+        && rule.step() == 1
+        && rule.mode() != SequenceMode.GAPLESS;
+  }
+
+  /** Returns the command that creates a key's namespace if its home is still vacant. */
+  public static NamespaceCommand.PutNamespace creation(
+      NamespaceName name, NamespaceRule rule, String spelling) {
+    return new NamespaceCommand.PutNamespace(
+        name, rule, new Precondition.AbsentSince(0), false, false, spelling);
+  }
+
+  /** Waits until local reads see everything that was committed before the call. */
+  public void catchUp(RequestContext context) {
+    Consistency.LINEARIZABLE.ensure(state, context);
+  }
+
+  /**
+   * Returns the rival whose numbers are all new to the key. A node that has cached the other one
+   * would go on counting there, so that one must be unused or deleted.
+   */
+  private KeySpelling.Home higherOf(View view, KeySpelling key, List<NamespaceRecord> rivals) {
+    List<NamespaceRecord> byMark =
+        rivals.stream()
+            .sorted(
+                Comparator.<NamespaceRecord>comparingLong(
+                        rival -> reads.listed(view, rival).highWaterMark().orElse(0))
+                    .thenComparing(rival -> !rival.deleted())
+                    .thenComparing(rival -> rival.pastUse().reserved()))
+            .toList();
+    NamespaceRecord lower = byMark.getFirst();
+    NamespaceName higher = byMark.getLast().name();
+    if (lower.deleted() || !lower.pastUse().reserved()) {
+      return new KeySpelling.Stored(higher);
+    }
+    return new KeySpelling.Refused(
+        ("key %s may have counted in both %s and %s, so its numbers could repeat; to continue in"
+                + " the higher one, run: tidemark namespace delete %s --tenant %s")
+            .formatted(key.text(), lower.name(), higher, lower.name(), lower.tenant()));
   }
 
   /**
@@ -68,12 +159,10 @@ public final class RedisKeyService {
    */
   public Listed createKey(
       RequestContext context, NamespaceName name, NamespaceRule rule, String spelling) {
-    var command =
-        new NamespaceCommand.PutNamespace(
-            name, rule, new Precondition.AbsentSince(0), false, false, spelling);
     NamespaceRecord created =
         commands
-            .untilDecided(context, command, NamespaceOutcome.NamespacePut.class)
+            .untilDecided(
+                context, creation(name, rule, spelling), NamespaceOutcome.NamespacePut.class)
             .outcome()
             .namespace();
     // Another client may have used it already, so take the record and its mark from one view.

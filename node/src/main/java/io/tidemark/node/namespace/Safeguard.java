@@ -44,7 +44,8 @@ public enum Safeguard {
   }
 
   private SequenceRule copy(SequenceRule stored, SequenceRule rule) {
-    boolean keepsOrder = this == CHRONOLOGICAL && rule.mode() != SequenceMode.RANGE;
+    boolean keepsOrder =
+        this == CHRONOLOGICAL && rule.mode() != SequenceMode.RANGE && !rule.hasUnprintedSeries();
     boolean keepsSeries = this == ALLOWED_SERIES && rule.hasSeries();
     return new SequenceRule(
         rule.mode(),
@@ -57,7 +58,7 @@ public enum Safeguard {
         new Numbering(
             rule.numbering().earlyMillis(),
             (keepsOrder ? stored : rule).numbering().chronological(),
-            rule.numbering().sharedCounter(),
+            rule.numbering().seriesCounter(),
             (keepsSeries ? stored : rule).numbering().allowedSeries(),
             (this == MAX_LENGTH ? stored : rule).numbering().maxLength()));
   }

@@ -131,6 +131,9 @@ final class SequenceForecast {
     /** Refuses a series or a date that doesn't suit the rule. */
     void validate() {
       SequenceRule sequence = rule.sequence();
+      if (sequence != null && sequence.hasUnprintedSeries()) {
+        return;
+      }
       if (series != null && (sequence == null || !sequence.hasSeries())) {
         throw ProblemException.refused(
             Problem.Code.SERIES_INVALID,
@@ -240,7 +243,11 @@ final class SequenceForecast {
   Problem explained(View view, @Nullable NamespaceRecord namespace, Problem ended) {
     SequenceRule rule = namespace == null ? null : namespace.rule().sequence();
     Optional<PeriodSpan> span = rule == null ? Optional.empty() : present(view, rule);
-    if (namespace == null || rule == null || span.isEmpty() || rule.hasSeriesLines()) {
+    if (namespace == null
+        || rule == null
+        || span.isEmpty()
+        || rule.hasSeriesLines()
+        || rule.hasUnprintedSeries()) {
       return ended;
     }
     LineRecord line = view.table(LineRecord.TABLE).get(key(namespace, span.get().label()));

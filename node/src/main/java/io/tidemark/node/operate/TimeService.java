@@ -5,7 +5,6 @@ import io.tidemark.core.state.TimeStepRecord;
 import io.tidemark.core.state.View;
 import io.tidemark.core.time.TimeCommand;
 import io.tidemark.core.time.TimeOutcome;
-import io.tidemark.core.value.FeatureLevel;
 import io.tidemark.node.log.ClientCommands;
 import io.tidemark.node.log.ClusterState;
 import io.tidemark.node.service.request.RequestContext;
@@ -25,7 +24,6 @@ public final class TimeService {
    * The state of replicated time.
    *
    * @param heldMillis where the held step leads; 0 if there is none
-   * @param limitMillis 0 if the feature level has no limit
    * @param jumpLimitMillis the limit for clocks that jump while the voters run
    */
   public record Status(
@@ -36,13 +34,6 @@ public final class TimeService {
   }
 
   public Status change(RequestContext context, TimeCommand command) {
-    if (command.equals(TimeCommand.SetStepLimit.DEFAULT)) {
-      state.requireFeatureLevel(
-          FeatureLevel.CLOCK_LEADS,
-          _ ->
-              "the default step limit needs feature level %d; upgrade every member and finish the upgrade first"
-                  .formatted(FeatureLevel.CLOCK_LEADS));
-    }
     var _ = commands.untilProposed(context, command, TimeOutcome.TimeRunning.class);
     return get();
   }

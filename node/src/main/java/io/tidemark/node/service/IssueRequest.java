@@ -1,12 +1,14 @@
 package io.tidemark.node.service;
 
 import io.tidemark.core.namespace.Kind;
+import io.tidemark.core.namespace.NamespaceCommand;
 import io.tidemark.core.value.DocumentId;
 import io.tidemark.core.value.NamespaceName;
 import io.tidemark.core.value.TenantId;
 import io.tidemark.node.service.request.Caller;
 import io.tidemark.node.service.request.RequestContext;
 import io.tidemark.node.service.request.RunningRequest;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,7 +19,10 @@ import org.jspecify.annotations.Nullable;
  * @param date the date of the document that the IDs are for; null for the current period
  * @param idempotency what identifies a retry of the request; null if it gets new IDs every time
  * @param series the series that the IDs print; empty if there is none
+ * @param seriesList unprinted series that each take an equal share of the IDs; empty unless {@code
+ *     series} is
  * @param corrects the document that this one corrects; null if there is none
+ * @param creation creates the namespace, a plain counter, with its first IDs; null if it exists
  */
 public record IssueRequest(
     RequestContext context,
@@ -26,7 +31,9 @@ public record IssueRequest(
     @Nullable DocumentDate date,
     @Nullable Idempotency idempotency,
     String series,
-    @Nullable DocumentId corrects) {
+    List<String> seriesList,
+    @Nullable DocumentId corrects,
+    NamespaceCommand.@Nullable PutNamespace creation) {
 
   /** The maximum number of IDs per request. */
   public static final int COUNT_MAX = 10_000;
@@ -36,6 +43,18 @@ public record IssueRequest(
       throw new IllegalArgumentException(
           "count %d is not within 1..%d".formatted(count, COUNT_MAX));
     }
+  }
+
+  /** Creates a request for a namespace that exists. */
+  public IssueRequest(
+      RequestContext context,
+      Source source,
+      int count,
+      @Nullable DocumentDate date,
+      @Nullable Idempotency idempotency,
+      String series,
+      @Nullable DocumentId corrects) {
+    this(context, source, count, date, idempotency, series, List.of(), corrects, null);
   }
 
   /** Creates a request that corrects no document. */
@@ -54,26 +73,63 @@ public record IssueRequest(
     this(context, source, count, null, null, "");
   }
 
+  /** Returns a request that fails with {@code PRECONDITION_FAILED} unless its counter is new. */
+  public static IssueRequest creating(
+      RequestContext context, NamespaceCommand.PutNamespace put, int count) {
+    return new IssueRequest(
+        context,
+        new Source.OfNamespace(put.namespace()),
+        count,
+        null,
+        null,
+        "",
+        List.of(),
+        null,
+        put);
+  }
+
+  /** Returns a request for this many IDs of each of a namespace's unprinted series. */
+  public static IssueRequest ofSeries(
+      RequestContext context, NamespaceName namespace, List<String> series, int countEach) {
+    return new IssueRequest(
+        context,
+        new Source.OfNamespace(namespace),
+        series.size() * countEach,
+        null,
+        null,
+        "",
+        List.copyOf(series),
+        null,
+        null);
+  }
+
   /** Returns a copy with the given idempotency key or ref. */
   public IssueRequest withIdempotency(@Nullable Idempotency name) {
-    return new IssueRequest(context, source, count, date, name, series, corrects);
+    return new IssueRequest(
+        context, source, count, date, name, series, seriesList, corrects, creation);
   }
 
   /** Returns a copy that corrects the given document. */
   public IssueRequest correcting(DocumentId target) {
-    return new IssueRequest(context, source, count, date, idempotency, series, target);
+    return new IssueRequest(
+        context, source, count, date, idempotency, series, seriesList, target, creation);
   }
 
   /** Returns a copy with another context. */
   public IssueRequest withContext(RequestContext other) {
-    return new IssueRequest(other, source, count, date, idempotency, series, corrects);
+    return new IssueRequest(
+        other, source, count, date, idempotency, series, seriesList, corrects, creation);
   }
 
   /**
    * Returns whether the request has no date, series, idempotency key, ref or document to correct.
    */
   public boolean isPlain() {
-    return date == null && idempotency == null && series.isEmpty() && corrects == null;
+    return date == null
+        && idempotency == null
+        && series.isEmpty()
+        && seriesList.isEmpty()
+        && corrects == null;
   }
 
   /** Returns the tenant that the request acts in. */

@@ -4,6 +4,7 @@ import io.tidemark.access.Permission;
 import io.tidemark.core.access.AccessCommand;
 import io.tidemark.core.access.AccessOutcome;
 import io.tidemark.core.access.AccessRules;
+import io.tidemark.core.access.Fingerprints;
 import io.tidemark.core.access.TenantLimits;
 import io.tidemark.core.access.TenantRecord;
 import io.tidemark.core.namespace.NamespaceRecord;
@@ -11,8 +12,8 @@ import io.tidemark.core.state.View;
 import io.tidemark.core.tenant.DailyUsage;
 import io.tidemark.core.tenant.TenantCommand;
 import io.tidemark.core.tenant.TenantOutcome;
-import io.tidemark.core.value.FeatureLevel;
 import io.tidemark.core.value.LogPosition;
+import io.tidemark.core.value.Precondition;
 import io.tidemark.core.value.TenantId;
 import io.tidemark.node.access.AccessControlService.Changed;
 import io.tidemark.node.access.AccessControlService.Propagation;
@@ -60,13 +61,14 @@ public final class TenantService {
 
   /** Creates a tenant or changes the limits that are not kept. */
   public TenantChange putTenant(
-      RequestContext context, TenantId name, TenantLimits limits, TenantLimits.Kept kept) {
+      RequestContext context,
+      TenantId name,
+      TenantLimits limits,
+      TenantLimits.Kept kept,
+      Precondition precondition) {
     Optional<TenantRecord> stored =
         state.ungated().read(view -> Optional.ofNullable(TenantRecord.of(view, name)));
-    var command =
-        state.featureLevel() >= FeatureLevel.KEPT_FIELDS
-            ? new AccessCommand.PutTenant(name, limits, kept)
-            : new AccessCommand.PutTenant(name, limits.keeping(kept, stored.orElse(null)));
+    var command = new AccessCommand.PutTenant(name, limits, kept, precondition);
     var committed = commands.untilDecided(context, command, AccessOutcome.TenantStored.class);
     Optional<TenantLimits> previous =
         stored
@@ -80,10 +82,13 @@ public final class TenantService {
   }
 
   /** Deletes an empty tenant. */
-  public Changed<TenantId> deleteTenant(RequestContext context, TenantId name) {
+  public Changed<TenantId> deleteTenant(
+      RequestContext context, TenantId name, Precondition precondition) {
     var committed =
         commands.untilDecided(
-            context, new AccessCommand.DeleteTenant(name), AccessOutcome.TenantDeleted.class);
+            context,
+            new AccessCommand.DeleteTenant(name, precondition),
+            AccessOutcome.TenantDeleted.class);
     return new Changed<>(name, inForce.apply(committed.position()));
   }
 
@@ -110,6 +115,11 @@ public final class TenantService {
   /** Returns the tenant with this name. */
   public TenantStatus tenant(TenantId name, boolean includeDeleted) {
     return state.read(view -> require(view, name, includeDeleted));
+  }
+
+  /** Returns the fingerprint that a precondition on a tenant is compared with. */
+  public long fingerprint(TenantId name) {
+    return state.read(view -> Fingerprints.of(TenantRecord.of(view, name)));
   }
 
   public List<TenantStatus> tenants(TenantQuery query) {

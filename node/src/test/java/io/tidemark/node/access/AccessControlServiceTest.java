@@ -23,6 +23,7 @@ import io.tidemark.core.archive.ArchiveMode;
 import io.tidemark.core.state.View;
 import io.tidemark.core.value.FeatureLevel;
 import io.tidemark.core.value.NamespaceName;
+import io.tidemark.core.value.Precondition;
 import io.tidemark.core.value.TenantId;
 import io.tidemark.node.access.AccessControlService.Issued;
 import io.tidemark.node.access.AccessControlService.Propagation;
@@ -117,7 +118,7 @@ final class AccessControlServiceTest {
   }
 
   private Issued create(RequestContext context, Grants grants) {
-    return service.createKey(context, "shop", grants, List.of(), 0, Optional.empty());
+    return service.createKey(context, "shop", grants, List.of(), 0, Optional.empty(), null);
   }
 
   @Test
@@ -144,7 +145,7 @@ final class AccessControlServiceTest {
   @Test
   void anExpiredKeyGetsNoNewSecret() {
     Issued brief =
-        service.createKey(root, "", ISSUER, List.of(), 0, Optional.of(Duration.ofSeconds(1)));
+        service.createKey(root, "", ISSUER, List.of(), 0, Optional.of(Duration.ofSeconds(1)), null);
     assertFalse(service.hasExpired(brief.record()));
     node.clock.stepMillis(2_000);
     Issued lasting = create(root, ISSUER); // Advances replicated time.
@@ -153,7 +154,7 @@ final class AccessControlServiceTest {
     assertFalse(service.hasExpired(lasting.record()));
     assertEquals(
         Problem.Code.KEY_EXPIRED,
-        problemOf(() -> service.rotateKey(root, brief.key().id(), Duration.ZERO)).code());
+        problemOf(() -> service.rotateKey(root, brief.key().id(), Duration.ZERO, null)).code());
     assertEquals(List.of(), node.log.submitted(AccessCommand.RotateKey.class));
   }
 
@@ -162,7 +163,7 @@ final class AccessControlServiceTest {
     node.log.next(FakeLog.Fate.LOSE_REPLY);
     ApiKeyText made = create(root, ISSUER).key();
     node.log.next(FakeLog.Fate.LOSE_REPLY);
-    ApiKeyText next = service.rotateKey(root, made.id(), Duration.ZERO).key();
+    ApiKeyText next = service.rotateKey(root, made.id(), Duration.ZERO, null).key();
     assertEquals("", by(next).caller().fault());
     assertFalse(by(made).caller().fault().isEmpty());
     assertEquals(1, node.log.submitted(AccessCommand.CreateKey.class).size());
@@ -202,7 +203,7 @@ final class AccessControlServiceTest {
 
   @Test
   void keysOfAnotherTenantAreInvisible() {
-    tenants.putTenant(root, ACME, TenantLimits.NONE, TenantLimits.Kept.NONE);
+    tenants.putTenant(root, ACME, TenantLimits.NONE, TenantLimits.Kept.NONE, Precondition.none());
     RequestContext there =
         new RequestContext(authorizer.switchTenant(root.caller(), ACME).orThrow(), "");
     ApiKeyText theirs = create(there, ISSUER).key();
@@ -290,7 +291,7 @@ final class AccessControlServiceTest {
   @Test
   void aTenantKeepsAClusterWideKeyOfLevel5ButGetsNoNewOne() {
     node.setFeatureLevel(FeatureLevel.CLUSTER_ROLES - 1);
-    tenants.putTenant(root, ACME, TenantLimits.NONE, TenantLimits.Kept.NONE);
+    tenants.putTenant(root, ACME, TenantLimits.NONE, TenantLimits.Kept.NONE, Precondition.none());
     RequestContext there = new RequestContext(root.caller().in(ACME), "request-2");
     Grants operator = new Grants(List.of(new Grant(Role.OPERATOR)));
     assertEquals(Problem.Code.NOT_ALLOWED, problemOf(() -> create(there, operator)).code());
@@ -306,7 +307,7 @@ final class AccessControlServiceTest {
     assertTrue(by(old).caller().may(Permission.OPERATE, null));
     assertEquals(
         Problem.Code.NOT_ALLOWED,
-        problemOf(() -> service.rotateKey(there, old.id(), Duration.ZERO)).code());
+        problemOf(() -> service.rotateKey(there, old.id(), Duration.ZERO, null)).code());
     TokenService tokens =
         new TokenService(
             new ClientCommands(node.proposer, node.leaderTracker),

@@ -14,6 +14,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.security.SecureRandom;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
@@ -25,6 +26,25 @@ final class ApiKeyGeneratorTest {
   private static final ClusterSecret THEIRS = new ClusterSecret("7a".repeat(ClusterSecret.BYTES));
 
   private final SecureRandom random = new SecureRandom();
+
+  @Test
+  void aDerivedSecretDependsOnEveryInput() {
+    ApiKeyGenerator ours = new ApiKeyGenerator(OURS, random);
+    ApiKeyText caller = ours.generate();
+    ApiKeyText other = ours.generate();
+    ApiKeyText derived = ours.derive(caller, "once", other.id(), null);
+
+    assertEquals(derived, ours.derive(caller, "once", other.id(), null));
+    for (ApiKeyText different :
+        List.of(
+            new ApiKeyGenerator(THEIRS, random).derive(caller, "once", other.id(), null),
+            ours.derive(ApiKeyGenerator.secretFor(caller.id(), random), "once", other.id(), null),
+            ours.derive(caller, "twice", other.id(), null),
+            ours.derive(caller, "once", caller.id(), null),
+            ours.derive(caller, "once", other.id(), other.hash()))) {
+      assertNotEquals(derived.secret(), different.secret());
+    }
+  }
 
   @Test
   void onlyTheClusterThatGeneratedAKeyIdRecognizesIt() {

@@ -14,6 +14,7 @@ import io.tidemark.access.Role;
 import io.tidemark.core.access.RequiredClaims;
 import io.tidemark.core.access.TokenIssuer;
 import io.tidemark.core.access.TokenIssuerName;
+import io.tidemark.core.value.Precondition;
 import io.tidemark.node.access.AccessControlService.Propagation;
 import io.tidemark.node.service.request.Caller;
 import io.tidemark.node.support.outbound.OutboundTrust;
@@ -59,7 +60,8 @@ final class AuthorizationServerTest {
                 new Grants(List.of(new Grant(Role.ISSUER))),
                 RequiredClaims.NONE),
             "",
-            TokenIssuerService.Omitted.NONE));
+            TokenIssuerService.Omitted.NONE,
+            Precondition.none()));
   }
 
   /**

@@ -1,6 +1,7 @@
 package io.tidemark.node.access;
 
 import io.tidemark.clock.Ticker;
+import io.tidemark.core.access.AccessCommand.ConfirmSecret;
 import io.tidemark.core.value.TenantId;
 import io.tidemark.node.access.quota.DailyQuota;
 import io.tidemark.node.service.request.Problem;
@@ -23,6 +24,18 @@ public final class Authorizers {
       Ticker ticker,
       InstantSource wall) {
     return new Authorizer(
-        state, tokens, read, freshness, shares, LookupLimiter.MEMBER_PER_SECOND_MAX, ticker, wall);
+        state,
+        tokens,
+        read,
+        Authorizers::unexpected,
+        freshness,
+        shares,
+        LookupLimiter.MEMBER_PER_SECOND_MAX,
+        ticker,
+        wall);
+  }
+
+  private static void unexpected(ConfirmSecret command) {
+    throw new AssertionError("no key has rotated itself, but got " + command);
   }
 }

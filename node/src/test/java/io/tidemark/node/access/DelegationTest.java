@@ -16,11 +16,10 @@ import io.tidemark.core.access.Restrictions;
 import io.tidemark.core.access.TenantLimits;
 import io.tidemark.core.access.TokenIssuer;
 import io.tidemark.core.access.TokenIssuerName;
-import io.tidemark.core.value.FeatureLevel;
+import io.tidemark.core.value.Precondition;
 import io.tidemark.core.value.TenantId;
 import io.tidemark.node.access.AccessControlService.Issued;
 import io.tidemark.node.access.jwt.SigningKey;
-import io.tidemark.node.cluster.peer.FakePeers;
 import io.tidemark.node.issue.TestingNode;
 import io.tidemark.node.service.request.Caller;
 import io.tidemark.node.service.request.Problem;
@@ -37,12 +36,8 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedClass;
-import org.junit.jupiter.params.provider.ValueSource;
 
-/** Nobody grants more than they have, before and after the log enforces that. */
-@ParameterizedClass
-@ValueSource(ints = {FeatureLevel.INHERITED_RESTRICTIONS - 1, FeatureLevel.INHERITED_RESTRICTIONS})
+/** Nobody grants more than they have. */
 final class DelegationTest {
   private static final List<String> ANYWHERE = List.of();
   private static final List<String> LOOPBACK = List.of("127.0.0.0/8");
@@ -54,19 +49,9 @@ final class DelegationTest {
   private final TokenIssuerService issuers;
   private final RequestContext root;
 
-  DelegationTest(int level, @TempDir Path directory) throws IOException {
-    cluster = new TokenCluster(TestingNode.atLevel(level));
-    access =
-        new AccessControlService(
-            FakePeers.N1,
-            cluster.commands(),
-            new FakePeers(),
-            cluster.node.state,
-            cluster.authorizer,
-            DiskProof.in(directory, random),
-            random,
-            60_000,
-            cluster.node.clock);
+  DelegationTest(@TempDir Path directory) throws IOException {
+    cluster = new TokenCluster(new TestingNode());
+    access = cluster.access(directory);
     issuers =
         new TokenIssuerService(
             cluster.commands(),
@@ -104,10 +89,11 @@ final class DelegationTest {
   void aRestrictedKeyRotatesItselfAndRevokesButDoesNotRotateAnUnrestrictedOne() {
     AccessKeyId other = create(root, Role.ISSUER, ANYWHERE, 0, 0).record().id();
     Issued own = create(root, Role.ADMIN, LOOPBACK, 5, 60);
-    Issued rotated = access.rotateKey(by(own), own.record().id(), Duration.ofDays(9));
+    Issued rotated = access.rotateKey(by(own), own.record().id(), Duration.ofDays(9), null);
     assertEquals(Restrictions.of(own.record()), Restrictions.of(rotated.record()));
 
-    assertRefused("can't rotate", () -> access.rotateKey(by(rotated), other, Duration.ofDays(9)));
+    assertRefused(
+        "can't rotate", () -> access.rotateKey(by(rotated), other, Duration.ofDays(9), null));
     assertEquals(other, access.revokeKey(by(rotated), other).value());
   }
 
@@ -156,11 +142,11 @@ final class DelegationTest {
     for (Executable change :
         List.<Executable>of(
             () -> create(context, Role.ISSUER, ANYWHERE, 0, 1),
-            () -> access.rotateKey(context, cluster.root.id(), Duration.ZERO),
+            () -> access.rotateKey(context, cluster.root.id(), Duration.ZERO, null),
             () -> access.revokeKey(context, other),
             () -> access.setMode(context, AccessMode.OFF),
             () -> trust(context),
-            () -> issuers.delete(context, LOGIN))) {
+            () -> issuers.delete(context, LOGIN, Precondition.none()))) {
       assertRefused("send the current secret", change);
     }
   }
@@ -168,7 +154,7 @@ final class DelegationTest {
   private Issued create(
       RequestContext context, Role role, List<String> networks, long rate, long minutes) {
     Optional<Duration> life = Optional.of(Duration.ofMinutes(minutes)).filter(_ -> minutes > 0);
-    return access.createKey(context, "", grants(role), networks, rate, life);
+    return access.createKey(context, "", grants(role), networks, rate, life, null);
   }
 
   private void trust(RequestContext context) {
@@ -183,7 +169,12 @@ final class DelegationTest {
             RequiredClaims.NONE);
     String keys = SigningKey.generate(cluster.root.id(), random).publicKey();
     issuers.put(
-        context, LOGIN, login, "{\"keys\":[%s]}".formatted(keys), TokenIssuerService.Omitted.NONE);
+        context,
+        LOGIN,
+        login,
+        "{\"keys\":[%s]}".formatted(keys),
+        TokenIssuerService.Omitted.NONE,
+        Precondition.none());
   }
 
   private static Grants grants(Role role) {

@@ -22,6 +22,7 @@ import io.tidemark.core.event.EventRecord;
 import io.tidemark.core.state.View;
 import io.tidemark.core.value.FeatureLevel;
 import io.tidemark.core.value.NamespaceName;
+import io.tidemark.core.value.Precondition;
 import io.tidemark.core.value.TenantId;
 import io.tidemark.node.access.AccessControlService.Propagation;
 import io.tidemark.node.access.quota.DailyQuota;
@@ -96,7 +97,7 @@ final class DeletedTenantTest {
     create(OTHER);
     trust(OTHER, "other-sso");
 
-    tenants.deleteTenant(root, SHOP);
+    tenants.deleteTenant(root, SHOP, Precondition.none());
 
     assertEquals(List.of("other-sso"), storedNames());
     assertEquals(2, removalEvents());
@@ -106,9 +107,11 @@ final class DeletedTenantTest {
 
   @Test
   void changingLimitsKeepsTheTokenIssuersAtEveryLevel() {
-    tenants.putTenant(root, SHOP, new TenantLimits(0, 100, 0), TenantLimits.Kept.NONE);
+    tenants.putTenant(
+        root, SHOP, new TenantLimits(0, 100, 0), TenantLimits.Kept.NONE, Precondition.none());
     cluster.node.setFeatureLevel(10);
-    tenants.putTenant(root, SHOP, new TenantLimits(0, 200, 0), TenantLimits.Kept.NONE);
+    tenants.putTenant(
+        root, SHOP, new TenantLimits(0, 200, 0), TenantLimits.Kept.NONE, Precondition.none());
 
     assertEquals(SHOP, caller().tenant());
   }
@@ -209,7 +212,7 @@ final class DeletedTenantTest {
     assertEquals(1, own.size());
     assertTrue(own.getFirst().line().contains("shop-sso"), own::toString);
 
-    tenants.deleteTenant(root, SHOP);
+    tenants.deleteTenant(root, SHOP, Precondition.none());
 
     assertEquals(List.of(), events.before(former, Optional.empty(), EventFilter.ALL, 10).events());
   }
@@ -238,7 +241,7 @@ final class DeletedTenantTest {
 
   /** A long poll reads the clock after it has begun, and before it reads its result. */
   private long reuseNameAndReadClock() {
-    tenants.deleteTenant(root, SHOP);
+    tenants.deleteTenant(root, SHOP, Precondition.none());
     cluster.passMillis(1_000);
     create(SHOP);
     trust(SHOP, "successor-sso");
@@ -246,12 +249,13 @@ final class DeletedTenantTest {
   }
 
   private Object create(TenantId tenant) {
-    return tenants.putTenant(root, tenant, TenantLimits.NONE, TenantLimits.Kept.NONE);
+    return tenants.putTenant(
+        root, tenant, TenantLimits.NONE, TenantLimits.Kept.NONE, Precondition.none());
   }
 
   private void deleteAtLevel10() {
     cluster.node.setFeatureLevel(10);
-    tenants.deleteTenant(root, SHOP);
+    tenants.deleteTenant(root, SHOP, Precondition.none());
   }
 
   /** The entry's name is also its audience. */
@@ -262,7 +266,8 @@ final class DeletedTenantTest {
         new TokenIssuerName(name),
         new TokenIssuer(ISSUER, name, List.of("RS256"), List.of(), "", admin, RequiredClaims.NONE),
         new JWKSet(key).toString(),
-        TokenIssuerService.Omitted.NONE);
+        TokenIssuerService.Omitted.NONE,
+        Precondition.none());
   }
 
   private Caller caller() {

@@ -23,6 +23,7 @@ import io.tidemark.access.Role;
 import io.tidemark.core.access.RequiredClaims;
 import io.tidemark.core.access.TokenIssuer;
 import io.tidemark.core.access.TokenIssuerName;
+import io.tidemark.core.value.Precondition;
 import io.tidemark.node.access.AccessControlService.Propagation;
 import io.tidemark.node.access.jwt.SignedToken;
 import io.tidemark.node.service.request.Caller;
@@ -89,7 +90,8 @@ final class ExternalTokensTest {
             new Grants(List.of(new Grant(Role.ISSUER))),
             RequiredClaims.NONE),
         "",
-        TokenIssuerService.Omitted.NONE);
+        TokenIssuerService.Omitted.NONE,
+        Precondition.none());
   }
 
   private long now() {
@@ -108,7 +110,7 @@ final class ExternalTokensTest {
     assertEquals("token:corp:repo:acme/shop", caller.principal().text());
     assertTrue(caller.may(Permission.ISSUE, null));
     assertTrue(!caller.may(Permission.READ, null));
-    assertDoesNotThrow(() -> service.delete(cluster.rootContext(), CORP));
+    assertDoesNotThrow(() -> service.delete(cluster.rootContext(), CORP, Precondition.none()));
     assertWrong(tokenIssuer.sign(tokenIssuer.claims(now())), "(iss) is not trusted");
   }
 

@@ -18,6 +18,7 @@ import io.tidemark.core.access.TokenCommand;
 import io.tidemark.core.access.TokenIssuer;
 import io.tidemark.core.access.TokenIssuerName;
 import io.tidemark.core.value.FeatureLevel;
+import io.tidemark.core.value.Precondition;
 import io.tidemark.core.value.TenantId;
 import io.tidemark.node.access.AccessControlService.Propagation;
 import io.tidemark.node.access.jwt.PublishedKeys;
@@ -76,7 +77,8 @@ final class TokenClaimsTest {
             grants(role),
             new RequiredClaims(accepted)),
         new JWKSet(trustedKey).toString(),
-        TokenIssuerService.Omitted.NONE);
+        TokenIssuerService.Omitted.NONE,
+        Precondition.none());
   }
 
   private static Grants grants(Role... roles) {

@@ -19,6 +19,7 @@ import io.tidemark.core.state.View;
 import io.tidemark.core.time.TimeCommand;
 import io.tidemark.core.value.TenantId;
 import io.tidemark.node.access.quota.DailyQuota;
+import io.tidemark.node.cluster.peer.FakePeers;
 import io.tidemark.node.issue.TestingNode;
 import io.tidemark.node.log.ClientCommands;
 import io.tidemark.node.log.Proposal;
@@ -28,11 +29,14 @@ import io.tidemark.node.service.request.Credential;
 import io.tidemark.node.service.request.IdQuota;
 import io.tidemark.node.service.request.RequestContext;
 import io.tidemark.node.service.request.Result;
+import java.io.IOException;
 import java.net.InetAddress;
+import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
 import java.util.function.Function;
 
 /** A one-node cluster with enforced access, a root key and a token service. */
@@ -70,16 +74,23 @@ final class TokenCluster {
 
   /** Another process of the cluster. */
   Authorizer authorizer() {
+    return authorizer(
+        command -> commands().untilDecided(RequestContext.ofNode(), command, AccessOutcome.class));
+  }
+
+  Authorizer authorizer(Consumer<AccessCommand.ConfirmSecret> confirmations) {
     Authorizer made =
-        Authorizers.ofMember(
+        new Authorizer(
             access,
             new StoredTokens(state),
             () -> {
               linearizableReads.incrementAndGet();
               return null;
             },
+            confirmations,
             new FakeAccessState(),
             tenant -> (min, wanted) -> new DailyQuota.Share(0, wanted),
+            LookupLimiter.MEMBER_PER_SECOND_MAX,
             node.ticker,
             node.clock);
     node.log.onApplied((entry, replies) -> {
@@ -95,6 +106,24 @@ final class TokenCluster {
   TokenService service(Authorizer withAuthorizer) {
     return new TokenService(
         commands(), access, new StoredTokens(state), withAuthorizer, random, node.clock);
+  }
+
+  AccessControlService access(Path directory) throws IOException {
+    return new AccessControlService(
+        FakePeers.N1,
+        commands(),
+        new FakePeers(),
+        node.state,
+        authorizer,
+        DiskProof.in(directory, random),
+        random,
+        60_000,
+        node.clock);
+  }
+
+  /** Returns the context of a request with this key. */
+  RequestContext by(ApiKeyText key) {
+    return new RequestContext(caller(authorizer, key.reveal()), "r");
   }
 
   ClientCommands commands() {

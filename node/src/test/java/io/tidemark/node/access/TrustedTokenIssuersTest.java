@@ -19,6 +19,7 @@ import io.tidemark.core.access.TokenCommand;
 import io.tidemark.core.access.TokenIssuer;
 import io.tidemark.core.access.TokenIssuerName;
 import io.tidemark.core.value.FeatureLevel;
+import io.tidemark.core.value.Precondition;
 import io.tidemark.core.value.TenantId;
 import io.tidemark.node.access.AccessControlService.Changed;
 import io.tidemark.node.access.AccessControlService.Propagation;
@@ -85,7 +86,8 @@ final class TrustedTokenIssuersTest {
         new TokenIssuerName(name),
         trusted(role, "", subject),
         jwks,
-        TokenIssuerService.Omitted.NONE);
+        TokenIssuerService.Omitted.NONE,
+        Precondition.none());
   }
 
   /** Stores an entry as an earlier version did, without validation. */

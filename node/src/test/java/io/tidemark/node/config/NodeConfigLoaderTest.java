@@ -331,6 +331,12 @@ final class NodeConfigLoaderTest {
         .forEach(variable -> environment.put(variable, "x"));
     for (String variable :
         List.of(
+            "TIDEMARK_URLS",
+            "TIDEMARK_URLS_0",
+            "TIDEMARK_DEADLINE",
+            "TIDEMARK_PREFETCH_ORDERS_HELDMAX",
+            "TIDEMARK_SSL_CACERTIFICATE",
+            "TIDEMARK_IMAGE",
             "TIDEMARK_SERVICE_HOST",
             "TIDEMARK_SERVICE_PORT",
             "TIDEMARK_SERVICE_PORT_HTTP",

@@ -14,6 +14,7 @@ import io.tidemark.core.namespace.NamespaceRule;
 import io.tidemark.core.namespace.Numbering;
 import io.tidemark.core.namespace.SequenceMode;
 import io.tidemark.core.namespace.SequenceRule;
+import io.tidemark.core.namespace.SeriesCounter;
 import io.tidemark.core.transaction.TransactionAttempts;
 import io.tidemark.core.transaction.TransactionState;
 import io.tidemark.core.value.NamespaceKey;
@@ -135,7 +136,7 @@ final class DocumentIssuingTest {
         SequenceRule.DEFAULT
             .withMode(SequenceMode.MONOTONIC)
             .withTemplate("{series}-{seq}", Reset.NONE, "UTC")
-            .withNumbering(new Numbering(0, false, true)));
+            .withNumbering(new Numbering(0, false, SeriesCounter.SHARED)));
 
     assertEquals("INV-1", id(inSeries(plain(), "INV")));
     assertEquals("CN-2", id(inSeries(plain(), "CN")));
@@ -181,7 +182,9 @@ final class DocumentIssuingTest {
   void earlyOpensTheNextPeriodOnlyForRequestsThatNameIt() {
     SequenceRule monthly = GAPLESS.withTemplate("{date:yyyy-MM}-{seq}", Reset.MONTHLY, "UTC");
     node.put(
-        "n", monthly.withNumbering(new Numbering(Duration.ofDays(31).toMillis(), false, false)));
+        "n",
+        monthly.withNumbering(
+            new Numbering(Duration.ofDays(31).toMillis(), false, SeriesCounter.SEPARATE)));
     LocalDate next = TODAY.withDayOfMonth(1).plusMonths(1);
 
     assertEquals(YearMonth.from(next) + "-1", id(dated("a", next)));
@@ -202,7 +205,7 @@ final class DocumentIssuingTest {
 
   @Test
   void aChronologicalSequenceRefusesAnEarlierDate() {
-    node.put("n", GAPLESS.withNumbering(new Numbering(0, true, false)));
+    node.put("n", GAPLESS.withNumbering(new Numbering(0, true, SeriesCounter.SEPARATE)));
     assertEquals("1", id(byRef("a")));
 
     assertEquals(Problem.Code.DATE_OUT_OF_ORDER, code(dated("b", TODAY.minusDays(1))));

@@ -24,7 +24,7 @@ import io.tidemark.core.value.NamespaceKey;
 import io.tidemark.core.window.WindowCommand;
 import io.tidemark.node.config.Limit;
 import io.tidemark.node.issue.sequence.Demand;
-import io.tidemark.node.issue.sequence.MonotonicGenerator;
+import io.tidemark.node.issue.sequence.DirectIncrement;
 import io.tidemark.node.issue.sequence.RangeGenerator;
 import io.tidemark.node.issue.support.IdGenerator;
 import io.tidemark.node.log.FakeLog.Fate;
@@ -96,7 +96,7 @@ final class IdGeneratorsTest {
     node.put("range", SequenceRule.DEFAULT);
     node.put("monotonic", SequenceRule.DEFAULT.withMode(SequenceMode.MONOTONIC));
     assertInstanceOf(RangeGenerator.class, of("range"));
-    assertInstanceOf(MonotonicGenerator.class, of("monotonic"));
+    assertInstanceOf(DirectIncrement.class, of("monotonic"));
   }
 
   /** Happens when a snapshot without the namespace is installed at that moment. */
@@ -123,7 +123,7 @@ final class IdGeneratorsTest {
   /** A node may lose the leader as soon as it has started. */
   @ParameterizedTest
   @EnumSource(
-      names = {"SEQUENCE", "TYPEID"},
+      names = {"SEQUENCE", "TYPEID", "TIMESTAMP"},
       mode = EnumSource.Mode.EXCLUDE)
   void builtInKindsAreReadyBeforeTheFirstRequest(Kind kind) {
     generators.replenish(true);
@@ -147,7 +147,7 @@ final class IdGeneratorsTest {
   /** The leader may be lost at any moment between two requests. */
   @ParameterizedTest
   @EnumSource(
-      names = {"SEQUENCE", "TYPEID"},
+      names = {"SEQUENCE", "TYPEID", "TIMESTAMP"},
       mode = EnumSource.Mode.EXCLUDE)
   void aRecentlyUsedKindIsKeptReadyInTheBackground(Kind kind) {
     IdGenerator generator = Objects.requireNonNull(generators.ofKind(kind));

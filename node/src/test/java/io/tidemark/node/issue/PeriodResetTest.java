@@ -10,7 +10,9 @@ import io.tidemark.core.namespace.SequenceRule;
 import io.tidemark.core.namespace.SequenceRule.RangeSize;
 import io.tidemark.core.state.ClusterRecord;
 import io.tidemark.core.state.Tables;
+import io.tidemark.core.value.FeatureLevel;
 import io.tidemark.node.issue.period.PeriodCalendar;
+import io.tidemark.node.issue.sequence.BusyCounters;
 import io.tidemark.node.issue.sequence.Demand;
 import io.tidemark.node.issue.sequence.MonotonicGenerator;
 import io.tidemark.node.issue.sequence.RangeGenerator;
@@ -67,7 +69,12 @@ class PeriodResetTest {
         generators.add(
             mode == SequenceMode.RANGE
                 ? new RangeGenerator(namespace, rule, calendar, node.context)
-                : new MonotonicGenerator(namespace, rule, calendar, node.context));
+                : new MonotonicGenerator(
+                    namespace,
+                    rule,
+                    calendar,
+                    node.context,
+                    new BusyCounters(() -> FeatureLevel.LATEST, node.ticker)));
       }
     }
 

@@ -104,7 +104,7 @@ final class ShardSpreadTest {
 
   private static long lowBits(Kind kind, String id) {
     return switch (kind) {
-      case SNOWFLAKE, SNOWFLAKE53, SEQUENCE -> Long.parseLong(id);
+      case SNOWFLAKE, SNOWFLAKE53, SEQUENCE, TIMESTAMP -> Long.parseLong(id);
       case UUID7, UUID4, OBJECTID -> Long.parseLong(id.substring(id.length() - 4), 16);
       case ULID, TYPEID -> UlidText.parse(id).orElseThrow().least();
       case KSUID -> KsuidText.parse(id).orElseThrow().payload().least();

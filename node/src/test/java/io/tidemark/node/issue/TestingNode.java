@@ -13,7 +13,6 @@ import io.tidemark.core.line.RangeRecord;
 import io.tidemark.core.namespace.NamespaceOutcome;
 import io.tidemark.core.namespace.NamespaceRecord;
 import io.tidemark.core.namespace.NamespaceRule;
-import io.tidemark.core.namespace.Precondition;
 import io.tidemark.core.namespace.SequenceRule;
 import io.tidemark.core.state.ClusterRecord;
 import io.tidemark.core.state.View;
@@ -24,6 +23,7 @@ import io.tidemark.core.value.NamespaceKey;
 import io.tidemark.core.value.NamespaceName;
 import io.tidemark.core.value.NodeName;
 import io.tidemark.core.value.PeriodLabel;
+import io.tidemark.core.value.Precondition;
 import io.tidemark.core.value.TenantId;
 import io.tidemark.layout.InstanceField;
 import io.tidemark.node.config.Limit;
@@ -242,25 +242,27 @@ public final class TestingNode {
 
   /** Puts the cluster at a feature level, as before or after an upgrade. */
   public void setFeatureLevel(int level) {
-    ClusterRecord c = log.store().read(view -> view.cluster());
-    ClusterRecord changed =
-        new ClusterRecord(
-            c.clusterId(),
-            c.epoch(),
-            level,
-            c.applied(),
-            c.replicatedTimeMillis(),
-            c.nextIncarnation(),
-            c.nextNamespaceNumber(),
-            c.rows(),
-            c.rowsMax(),
-            c.members(),
-            c.clockMillis(),
-            c.current(),
-            c.secret(),
-            c.lineage(),
-            c.floor());
-    log.store().writeOnly(tables -> tables.putCluster(changed));
+    log.store().writeOnly(tables -> tables.putCluster(withFeatureLevel(tables.cluster(), level)));
+  }
+
+  /** Returns a copy of a cluster's record at another feature level. */
+  public static ClusterRecord withFeatureLevel(ClusterRecord c, int level) {
+    return new ClusterRecord(
+        c.clusterId(),
+        c.epoch(),
+        level,
+        c.applied(),
+        c.replicatedTimeMillis(),
+        c.nextIncarnation(),
+        c.nextNamespaceNumber(),
+        c.rows(),
+        c.rowsMax(),
+        c.members(),
+        c.clockMillis(),
+        c.current(),
+        c.secret(),
+        c.lineage(),
+        c.floor());
   }
 
   /** The namespace as applied, or null if it does not exist. */

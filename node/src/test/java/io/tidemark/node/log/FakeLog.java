@@ -59,6 +59,7 @@ public final class FakeLog implements ReplicatedLog {
   private static final class Cluster {
     final Store store;
     final List<BiConsumer<Entry, List<Reply>>> hearers = new CopyOnWriteArrayList<>();
+    private long term = 1;
     private long index;
 
     /** Members that don't vote are listeners. */
@@ -74,18 +75,25 @@ public final class FakeLog implements ReplicatedLog {
 
       store.writeOnly(tables ->
           ReplicatedState.changeMembers(
-              tables, new LogPosition(1, index++), Membership.of(voters, listeners, Map.of())));
+              tables, new LogPosition(term, index++), Membership.of(voters, listeners, Map.of())));
+    }
+
+    synchronized void enterTerm(long later) {
+      term = later;
+      LogPosition position = new LogPosition(term, index++);
+      store.writeOnly(
+          tables -> ReplicatedState.changeMembers(tables, position, tables.cluster().members()));
     }
 
     synchronized Submission.Committed commit(Entry entry) {
-      LogPosition position = new LogPosition(1, index++);
+      LogPosition position = new LogPosition(term, index++);
       List<Reply> replies = store.write(tables -> ReplicatedState.apply(tables, position, entry));
       hearers.forEach(hearer -> hearer.accept(entry, replies));
       return new Submission.Committed(position, replies);
     }
 
     synchronized LogPosition applied() {
-      return new LogPosition(1, index - 1);
+      return new LogPosition(term, index - 1);
     }
   }
 
@@ -134,6 +142,11 @@ public final class FakeLog implements ReplicatedLog {
   /** Commits a configuration with only these members. */
   public void changeVoters(String... voters) {
     cluster.changeMembers(names(voters), names(voters));
+  }
+
+  /** Commits the first entry of a new leader, which repeats the configuration. */
+  public void enterTerm(long term) {
+    cluster.enterTerm(term);
   }
 
   /** The state that all nodes of the cluster share. */

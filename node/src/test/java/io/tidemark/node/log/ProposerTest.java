@@ -16,7 +16,6 @@ import io.tidemark.core.fault.Fault;
 import io.tidemark.core.incarnation.IncarnationCommand;
 import io.tidemark.core.incarnation.IncarnationOutcome;
 import io.tidemark.core.namespace.NamespaceRule;
-import io.tidemark.core.namespace.Precondition;
 import io.tidemark.core.namespace.SequenceRule;
 import io.tidemark.core.transaction.IssueScope;
 import io.tidemark.core.transaction.TransactionCommand;
@@ -28,6 +27,7 @@ import io.tidemark.core.value.LogPosition;
 import io.tidemark.core.value.NamespaceName;
 import io.tidemark.core.value.NodeName;
 import io.tidemark.core.value.PeriodLabel;
+import io.tidemark.core.value.Precondition;
 import io.tidemark.core.value.RequestHash;
 import io.tidemark.core.value.TenantId;
 import io.tidemark.core.value.TimeWindow;
@@ -36,7 +36,10 @@ import io.tidemark.node.config.Limit;
 import io.tidemark.node.config.NodeLimits;
 import io.tidemark.node.log.FakeLog.Fate;
 import io.tidemark.node.log.ReplicatedLog.ReadPoint;
+import io.tidemark.node.service.request.Problem;
 import io.tidemark.node.service.request.RequestContext;
+import io.tidemark.period.Reset;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
@@ -48,6 +51,7 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 final class ProposerTest {
@@ -280,7 +284,9 @@ final class ProposerTest {
     log.always(Fate.HOLD);
     Command put =
         TestCommands.putNamespace(
-            new NamespaceName("a"), NamespaceRule.of(SequenceRule.DEFAULT), Precondition.none());
+            new NamespaceName("a"),
+            NamespaceRule.of(SequenceRule.DEFAULT.withTemplate("A-{seq}", Reset.NONE, "UTC")),
+            Precondition.none());
     propose(100);
     timeout.run();
     for (int i = 0; i < 20; i++) {
@@ -308,7 +314,9 @@ final class ProposerTest {
 
     Command put =
         TestCommands.putNamespace(
-            new NamespaceName("a"), NamespaceRule.of(SequenceRule.DEFAULT), Precondition.none());
+            new NamespaceName("a"),
+            NamespaceRule.of(SequenceRule.DEFAULT.withTemplate("A-{seq}", Reset.NONE, "UTC")),
+            Precondition.none());
     var _ = stall(put);
     for (int i = 0; i < 100; i++) {
       var _ = proposer.propose(put, RequestContext.ofNode());
@@ -390,7 +398,9 @@ final class ProposerTest {
     var _ = stall(CLOCK);
     Command put =
         TestCommands.putNamespace(
-            new NamespaceName("a"), NamespaceRule.of(SequenceRule.DEFAULT), Precondition.none());
+            new NamespaceName("a"),
+            NamespaceRule.of(SequenceRule.DEFAULT.withTemplate("A-{seq}", Reset.NONE, "UTC")),
+            Precondition.none());
     List<CompletableFuture<Proposal>> waiting =
         IntStream.range(0, LIMITS.getInt(Limit.QUEUED_COMMANDS_MAX))
             .mapToObj(i -> proposer.propose(put, RequestContext.ofNode()))
@@ -436,6 +446,29 @@ final class ProposerTest {
     assertInstanceOf(
         Proposal.Unknown.class, proposer.propose(CLOCK, RequestContext.ofNode()).join());
     assertEquals(4, log.submitted().size(), "nothing is repeated behind the caller's back");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"100, OVERLOADED", "1400, NO_QUORUM"})
+  void aTimeoutIsOverloadIfAnotherEntryHasJustCommitted(long millisAgo, Problem.Code code) {
+    List<CompletableFuture<Submission>> submissions = new ArrayList<>();
+    Proposer slow =
+        proposer(
+            (_, _) -> {
+              submissions.add(new CompletableFuture<>());
+              return submissions.getLast();
+            },
+            100);
+    slow.register(new IncarnationNumber(1));
+    var _ = slow.propose(CLOCK, RequestContext.ofNode());
+    var late = slow.propose(CLOCK, RequestContext.ofNode());
+
+    ticker.advanceMillis(LIMITS.get(Limit.PROPOSAL_MILLIS_MAX) - millisAgo);
+    submissions.getFirst().complete(new Submission.Committed(new LogPosition(1, 1), List.of()));
+    ticker.advanceMillis(millisAgo);
+    submissions.getLast().complete(new Submission.Unknown("not committed in time"));
+
+    assertEquals(code, Undecided.codeOf(((Proposal.Unknown) late.join()).detail()));
   }
 
   /** A log that responds to every entry with replies that the test supplies. */

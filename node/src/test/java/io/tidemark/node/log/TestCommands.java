@@ -4,10 +4,10 @@ import io.tidemark.core.incarnation.IncarnationCommand;
 import io.tidemark.core.line.LineCommand;
 import io.tidemark.core.namespace.NamespaceCommand;
 import io.tidemark.core.namespace.NamespaceRule;
-import io.tidemark.core.namespace.Precondition;
 import io.tidemark.core.value.FeatureLevel;
 import io.tidemark.core.value.NamespaceName;
 import io.tidemark.core.value.PeriodLabel;
+import io.tidemark.core.value.Precondition;
 import io.tidemark.core.value.TimeWindow;
 
 /** Creates commands without their optional fields. */

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import io.tidemark.core.TestCommands;
 import io.tidemark.core.command.Command;
 import io.tidemark.core.command.Outcome;
 import io.tidemark.core.document.IdempotentCommand;
@@ -14,7 +15,6 @@ import io.tidemark.core.namespace.Kind;
 import io.tidemark.core.namespace.NamespaceCommand;
 import io.tidemark.core.namespace.NamespaceRecord;
 import io.tidemark.core.namespace.NamespaceRule;
-import io.tidemark.core.namespace.Precondition;
 import io.tidemark.core.namespace.SequenceMode;
 import io.tidemark.core.namespace.SequenceRule;
 import io.tidemark.core.namespace.SequenceRule.RangeSize;
@@ -22,6 +22,7 @@ import io.tidemark.core.state.View;
 import io.tidemark.core.transaction.TransactionAttempts;
 import io.tidemark.core.transaction.TransactionCommand;
 import io.tidemark.core.value.DocumentDetails;
+import io.tidemark.core.value.Precondition;
 import io.tidemark.core.value.TenantId;
 import io.tidemark.node.config.NodeLimits;
 import io.tidemark.node.issue.TestingNode;
@@ -35,6 +36,8 @@ import io.tidemark.node.service.request.RequestContext;
 import io.tidemark.period.Reset;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import org.junit.jupiter.api.AutoClose;
@@ -138,6 +141,20 @@ final class NamespaceWatchTest {
   private double gauge(String name, String... tags) {
     meters.poll(Runnable::run);
     return registry.get("tidemark." + name).tags(tags).gauge().value();
+  }
+
+  @Test
+  void aCounterWithoutALimitIsNotJudgedAtEachIncrementUntilItGetsOne() {
+    NamespaceRecord chat = node.put("chat", counter(1, NO_MAX));
+    assertEquals(List.of(), risks());
+    apply(TestCommands.increment(chat.name(), chat.generation(), 1, LineCommand.Route.DIRECT));
+    assertEquals(Optional.of(Set.of()), watch.moves().take());
+
+    chat = node.put("chat", counter(1, 100));
+    assertEquals(List.of(), risks());
+    apply(TestCommands.increment(chat.name(), chat.generation(), 95, LineCommand.Route.DIRECT));
+
+    assertEquals(List.of("chat FEW_VALUES"), risks());
   }
 
   @Test

@@ -11,6 +11,7 @@ import io.tidemark.core.event.PersonRecord;
 import io.tidemark.core.limit.LimitCommand;
 import io.tidemark.core.state.View;
 import io.tidemark.core.value.NamespaceName;
+import io.tidemark.core.value.Precondition;
 import io.tidemark.core.value.TenantId;
 import io.tidemark.core.value.WorkerRange;
 import io.tidemark.node.access.AccessControlService;
@@ -39,7 +40,11 @@ final class AdminSteps {
             TenantId.DEFAULT,
             "put tenant %s %s".formatted(tenant, limits),
             context ->
-                client.node().tenants.putTenant(context, tenant, limits, TenantLimits.Kept.NONE));
+                client
+                    .node()
+                    .tenants
+                    .putTenant(
+                        context, tenant, limits, TenantLimits.Kept.NONE, Precondition.none()));
   }
 
   static Step deleteTenant(TenantId tenant) {
@@ -47,7 +52,7 @@ final class AdminSteps {
         client.send(
             TenantId.DEFAULT,
             "delete tenant " + tenant,
-            context -> client.node().tenants.deleteTenant(context, tenant));
+            context -> client.node().tenants.deleteTenant(context, tenant, Precondition.none()));
   }
 
   static Step setLimits(Dice dice) {
@@ -73,7 +78,7 @@ final class AdminSteps {
           .send(
               tenant,
               "create key %s for %s".formatted(grants, life),
-              context -> access.createKey(context, "", grants, List.of(), 0, life))
+              context -> access.createKey(context, "", grants, List.of(), 0, life, null))
           .filter(_ -> revokes)
           .ifPresent(issued ->
               client.send(
@@ -99,7 +104,7 @@ final class AdminSteps {
             client.send(
                 key.tenant(),
                 "rotate key " + key.id(),
-                context -> access.rotateKey(context, key.id(), Duration.ofMinutes(1)));
+                context -> access.rotateKey(context, key.id(), Duration.ofMinutes(1), null));
         case 1 ->
             client.send(
                 key.tenant(),

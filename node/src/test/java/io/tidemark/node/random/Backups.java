@@ -3,6 +3,7 @@ package io.tidemark.node.random;
 import io.tidemark.core.line.LineKey;
 import io.tidemark.core.line.LineRecord;
 import io.tidemark.core.line.SeriesRecord;
+import io.tidemark.core.namespace.Kind;
 import io.tidemark.core.namespace.NamespacePattern;
 import io.tidemark.core.namespace.NamespaceRecord;
 import io.tidemark.core.namespace.RestoreHistory;
@@ -64,6 +65,7 @@ final class Backups {
         .forEach((key, line) -> marks.put(key, line.highWaterMark()));
     latest =
         new Backup(write(cluster, "backup"), cluster.ledger.copy(), cluster.tenants.copy(), marks);
+    cluster.series.backUp();
     notedAdvances.clear();
     notedEarlyMillis = 0;
   }
@@ -93,6 +95,7 @@ final class Backups {
     Backup backup = Objects.requireNonNull(latest);
     latest = null;
     Map<NamespaceKey, Long> advanced = cluster.log().read(view -> advancedSince(backup, view));
+    cluster.series.advanced().forEach((key, count) -> advanced.merge(key, count, Math::max));
     List<RestoreHistory.Bound> bounds =
         ownBounds.stream()
             .map(key ->
@@ -112,6 +115,7 @@ final class Backups {
     }
     cluster.ledger.restore(backup.ledger(), noHolds);
     cluster.tenants.restore(backup.tenants());
+    cluster.series.restore(restoration);
     cluster.clock.set(restoration.cutoff().millis());
     cluster.replaceBy(store);
     return restoration;
@@ -187,6 +191,9 @@ final class Backups {
     rows(view, LineRecord.TABLE)
         .forEach((key, line) -> {
           NamespaceRecord owner = Objects.requireNonNull(owners.get(key.namespaceNumber()));
+          if (owner.rule().kind() == Kind.TIMESTAMP) {
+            return; // The time of the restore is its bound.
+          }
           SequenceRule rule = Objects.requireNonNull(owner.rule().sequence());
           long from = backup.marks().getOrDefault(key, rule.start());
           advanced.merge(owner.key(), (line.highWaterMark() - from) / rule.step(), Math::max);

@@ -2,12 +2,12 @@ package io.tidemark.node.random;
 
 import io.tidemark.core.namespace.Closing;
 import io.tidemark.core.namespace.NamespaceRecord;
-import io.tidemark.core.namespace.Precondition;
 import io.tidemark.core.namespace.RestoreHistory;
 import io.tidemark.core.register.Position;
 import io.tidemark.core.register.Register;
 import io.tidemark.core.state.View;
 import io.tidemark.core.value.NamespaceKey;
+import io.tidemark.core.value.Precondition;
 import io.tidemark.node.issue.period.DocumentDates;
 import io.tidemark.node.service.DocumentDate;
 import java.time.LocalDate;

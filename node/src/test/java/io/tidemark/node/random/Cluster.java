@@ -48,6 +48,7 @@ final class Cluster implements AutoCloseable {
   final TenantLedger tenants = new TenantLedger(this);
   final Chronology chronology = new Chronology();
   final Spellings spellings = new Spellings();
+  final SeriesLedger series = new SeriesLedger();
   final Backups backups;
 
   private final Machine machine;
@@ -102,10 +103,6 @@ final class Cluster implements AutoCloseable {
 
   Purges purges() {
     return purges;
-  }
-
-  boolean hasLevel(int needed) {
-    return log.read(View::cluster).featureLevel() >= needed;
   }
 
   void reached(Coverage.Milestone milestone) {

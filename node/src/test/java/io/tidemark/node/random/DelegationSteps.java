@@ -5,17 +5,25 @@ import io.tidemark.access.Grant;
 import io.tidemark.access.Grants;
 import io.tidemark.access.Principal;
 import io.tidemark.access.Role;
+import io.tidemark.core.access.AccessCommand;
 import io.tidemark.core.access.ApiKeyRecord;
+import io.tidemark.core.access.TenantRecord;
+import io.tidemark.core.value.FeatureLevel;
 import io.tidemark.core.value.TenantId;
 import io.tidemark.node.access.AccessControlService.Issued;
+import io.tidemark.node.access.quota.DailyQuota;
+import io.tidemark.node.access.quota.Quotas;
 import io.tidemark.node.config.Network;
 import io.tidemark.node.service.request.RequestContext;
+import io.tidemark.node.service.request.Result;
 import java.net.InetAddress;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Steps in which a restricted key creates and rotates others. No key has more than its maker. */
 final class DelegationSteps {
@@ -43,26 +51,63 @@ final class DelegationSteps {
     Issued create(Client client, RequestContext context) {
       Grants grants = new Grants(List.of(new Grant(role)));
       Optional<Duration> life = Optional.of(Duration.ofMinutes(minutes)).filter(_ -> minutes > 0);
-      return client.node().access.createKey(context, "", grants, networks, idsPerSecond, life);
+      return client
+          .node()
+          .access
+          .createKey(context, "", grants, networks, idsPerSecond, life, null);
     }
   }
 
   private DelegationSteps() {}
 
-  /** Creates a key, which then creates another, and rotates any. */
+  /** Creates a key, which creates another, which creates a third. The first then rotates any. */
   static Step delegate(Dice dice) {
     TenantId tenant = dice.tenant();
     Wanted first = Wanted.of(dice, dice.pick(Role.ADMIN, Role.ADMIN, Role.ROOT));
     Wanted second = Wanted.of(dice, dice.pick(Role.ADMIN, Role.ISSUER, Role.ROOT));
+    Wanted third = Wanted.of(dice, Role.ISSUER);
     int choice = dice.below(100);
     return client ->
         client
             .send(tenant, "create key " + first, context -> first.create(client, context))
-            .map(Issued::record)
-            .ifPresent(maker -> {
-              sendAs(maker, client, "create key " + second, by -> second.create(client, by));
+            .ifPresent(issued -> {
+              ApiKeyRecord maker = issued.record();
+              if (choice % 2 == 0) {
+                rotateItself(issued, client, choice % 4 == 0 ? "once" : null);
+              }
+              sendAs(maker, client, "create key " + second, by -> second.create(client, by))
+                  .flatMap(child ->
+                      sendAs(child, client, "create key " + third, by -> third.create(client, by)))
+                  .ifPresent(grandchild -> requireNoMore(client, grandchild, maker));
               rotateAs(maker, client, choice);
             });
+  }
+
+  /** Rotates a key with its own secret, which must fail once the new one has been used. */
+  private static void rotateItself(Issued old, Client client, @Nullable String idempotencyKey) {
+    ApiKeyRecord key = old.record();
+    RequestContext named =
+        client.context(key.tenant(), Principal.of(key.id()), key.terms().grants());
+    RequestContext stale = named.by(named.caller().presenting(old.key(), false));
+    Supplier<Optional<Issued>> rotation =
+        () ->
+            client.send(
+                key.tenant(),
+                "rotate that key with its first secret",
+                _ ->
+                    client.node().access.rotateKey(stale, key.id(), Duration.ZERO, idempotencyKey));
+    Issued next = rotation.get().filter(issued -> issued.record().unconfirmed()).orElse(null);
+    if (next == null) {
+      return;
+    }
+    client.propose(new AccessCommand.ConfirmSecret(key.id(), next.key().hash()));
+    ApiKeyRecord used =
+        client.cluster().log().read(view -> Backups.rows(view, ApiKeyRecord.TABLE)).get(key.id());
+    if (used != null
+        && !used.unconfirmed()
+        && rotation.get().filter(again -> !again.replayed()).isPresent()) {
+      throw new Violation("an old secret takes no key back", used.toString());
+    }
   }
 
   private static void rotateAs(ApiKeyRecord maker, Client client, int choice) {
@@ -75,21 +120,37 @@ final class DelegationSteps {
           maker,
           client,
           "rotate key " + id,
-          by -> client.node().access.rotateKey(by, id, Duration.ofDays(1)));
+          by -> client.node().access.rotateKey(by, id, Duration.ofDays(1), null));
     }
   }
 
-  private static void sendAs(
+  private static Optional<ApiKeyRecord> sendAs(
       ApiKeyRecord maker, Client client, String text, Function<RequestContext, Issued> request) {
     RequestContext context =
         client.context(maker.tenant(), Principal.of(maker.id()), maker.terms().grants());
-    client
-        .send(maker.tenant(), "with that key, " + text, _ -> request.apply(context))
-        .map(Issued::record)
-        .filter(key -> hasMore(key, maker))
-        .ifPresent(key -> {
-          throw new Violation("no key has more than its maker", key + " from " + maker);
-        });
+    Optional<ApiKeyRecord> obtained =
+        client
+            .send(maker.tenant(), "with that key, " + text, _ -> request.apply(context))
+            .map(Issued::record);
+    obtained.ifPresent(key -> requireNoMore(client, key, maker));
+    return obtained;
+  }
+
+  private static void requireNoMore(Client client, ApiKeyRecord key, ApiKeyRecord maker) {
+    int level = client.cluster().log().read(view -> view.cluster().featureLevel());
+    if (hasMore(key, maker) || (level >= FeatureLevel.SHARED_RATES && addsRate(key, maker))) {
+      throw new Violation("no key has more than its maker", key + " from " + maker);
+    }
+  }
+
+  /** Returns whether the key still gets an ID after its maker has used up its own rate. */
+  private static boolean addsRate(ApiKeyRecord key, ApiKeyRecord maker) {
+    if (maker.terms().idsPerSecond() == 0) {
+      return false;
+    }
+    Quotas quotas = new Quotas(_ -> (_, _) -> new DailyQuota.Share(0, 0), () -> 0, () -> 0);
+    quotas.of(maker, TenantRecord.BEGINNING).take(1_000).orThrow();
+    return quotas.of(key, TenantRecord.BEGINNING).take(1) instanceof Result.Success;
   }
 
   private static boolean hasMore(ApiKeyRecord key, ApiKeyRecord maker) {

@@ -18,9 +18,9 @@ import java.util.function.Predicate;
  * What the cluster has told its clients.
  *
  * <ol>
- *   <li>A text has one owner. The texts of a sequence are compared within its tenant and name,
- *       through deletions and rule changes. Those of other kinds are compared across the cluster,
- *       if kind and form are equal.
+ *   <li>A text has one owner. The texts of a sequence or of timestamps are compared within its
+ *       tenant and name, through deletions and rule changes. Those of other kinds are compared
+ *       across the cluster, if kind and form are equal.
  *   <li>A ref has one number, until its retention ends or a restore loses it. A lost ref gets no
  *       other number while the restore holds its namespace.
  *   <li>A text that a restore has lost is never issued again under the same rule. Under another
@@ -280,7 +280,7 @@ final class Ledger {
 
   private static List<Object> key(NamespaceRecord namespace, String id) {
     NamespaceRule rule = namespace.rule();
-    return rule.kind() == Kind.SEQUENCE
+    return rule.kind() == Kind.SEQUENCE || rule.kind() == Kind.TIMESTAMP
         ? List.of(namespace.key(), id)
         : List.of(rule.kind(), rule.form().frozenPart(), id);
   }

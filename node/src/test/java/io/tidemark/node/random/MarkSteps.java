@@ -309,14 +309,14 @@ final class MarkSteps {
               namespace.isGapless() ? lastLostIds(client.ledger(), namespace) : List.of());
       after.removeIf(id ->
           Result.attempt(() ->
-              marks.resume(client.context(key.tenant()), key.name(), List.of(id), true))
+              marks.resume(client.context(key.tenant()), key.name(), List.of(id), true, true))
                   instanceof Result.Failure<?>(Problem problem)
               && problem.code() == Problem.Code.MARK_NOT_RAISED);
       client
           .send(
               key.tenant(),
               "resume %s after %s".formatted(key.name(), after),
-              context -> marks.resume(context, key.name(), after, false))
+              context -> marks.resume(context, key.name(), after, true, false))
           .ifPresent(_ -> {
             client.ledger().resumed(key::equals);
             if (namespace.isGapless()) {

@@ -4,14 +4,15 @@ import io.tidemark.core.limit.LimitCommand;
 import io.tidemark.core.namespace.KeySpelling;
 import io.tidemark.core.namespace.NamespaceRecord;
 import io.tidemark.core.namespace.NamespaceRule;
-import io.tidemark.core.namespace.Precondition;
 import io.tidemark.core.namespace.SequenceMode;
 import io.tidemark.core.namespace.SequenceRule;
 import io.tidemark.core.value.NamespaceKey;
 import io.tidemark.core.value.NamespaceName;
+import io.tidemark.core.value.Precondition;
 import io.tidemark.core.value.TenantId;
 import io.tidemark.node.namespace.Consistency;
 import io.tidemark.node.namespace.NamespaceService;
+import io.tidemark.node.namespace.RedisKeyService;
 import io.tidemark.node.service.IssueRequest;
 import java.util.List;
 import java.util.Optional;
@@ -75,7 +76,9 @@ final class RedisKeySteps {
   private static void increment(Client client, KeySpelling spelling) {
     switch (home(client, spelling)) {
       case KeySpelling.Vacant(NamespaceName name) -> {
-        if (create(client, spelling, name)) {
+        if (isCreatedByIncrement(client, spelling, name)) {
+          createAndIssue(client, spelling, name);
+        } else if (create(client, spelling, name)) {
           issue(client, spelling, name);
         }
       }
@@ -97,6 +100,26 @@ final class RedisKeySteps {
         .node()
         .redisKeys
         .home(client.context(TENANT), spelling.folded(), spelling, Consistency.LINEARIZABLE);
+  }
+
+  private static boolean isCreatedByIncrement(
+      Client client, KeySpelling spelling, NamespaceName name) {
+    return name.equals(spelling.folded())
+        && client.node().redisKeys.peek(TENANT, name, spelling)
+            instanceof RedisKeyService.Known.New;
+  }
+
+  private static void createAndIssue(Client client, KeySpelling spelling, NamespaceName name) {
+    var put = RedisKeyService.creation(name, COUNTER, spelling.text());
+    client
+        .send(
+            TENANT,
+            "create %s by incrementing %s".formatted(name, spelling.text()),
+            context -> client.node().issue(IssueRequest.creating(context, put, 1)).orThrow())
+        .ifPresent(issued -> {
+          client.cluster().spellings.createdBy(name, spelling.text());
+          acknowledge(client, spelling, name, issued.ids().getFirst());
+        });
   }
 
   private static boolean create(Client client, KeySpelling spelling, NamespaceName name) {
@@ -137,22 +160,21 @@ final class RedisKeySteps {
   }
 
   private static void issue(Client client, KeySpelling spelling, NamespaceName name) {
-    Cluster cluster = client.cluster();
     var source = new IssueRequest.Source.OfNamespace(name);
     client
         .send(
             TENANT,
             "increment %s in %s".formatted(spelling.text(), name),
             context -> client.node().issue(new IssueRequest(context, source, 1)).orThrow())
-        .ifPresent(issued -> {
-          String id = issued.ids().getFirst();
-          cluster.spellings.incremented(spelling.text(), name, Long.parseLong(id));
-          cluster.ledger.acknowledge(
-              stored(client, name).orElseThrow(),
-              id,
-              new Ledger.Owner("", "", spelling.text()),
-              true);
-        });
+        .ifPresent(issued -> acknowledge(client, spelling, name, issued.ids().getFirst()));
+  }
+
+  private static void acknowledge(
+      Client client, KeySpelling spelling, NamespaceName name, String id) {
+    Cluster cluster = client.cluster();
+    cluster.spellings.incremented(spelling.text(), name, Long.parseLong(id));
+    cluster.ledger.acknowledge(
+        stored(client, name).orElseThrow(), id, new Ledger.Owner("", "", spelling.text()), true);
   }
 
   private static Optional<NamespaceRecord> stored(Client client, NamespaceName name) {

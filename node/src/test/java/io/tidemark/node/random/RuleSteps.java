@@ -4,10 +4,11 @@ import io.tidemark.core.namespace.Kind;
 import io.tidemark.core.namespace.NamespaceRecord;
 import io.tidemark.core.namespace.NamespaceRule;
 import io.tidemark.core.namespace.NamespaceRules;
-import io.tidemark.core.namespace.Precondition;
 import io.tidemark.core.namespace.SequenceMode;
 import io.tidemark.core.namespace.SequenceRule;
+import io.tidemark.core.namespace.SeriesCounter;
 import io.tidemark.core.value.NamespaceKey;
+import io.tidemark.core.value.Precondition;
 import io.tidemark.core.value.WorkerRange;
 import io.tidemark.layout.SnowflakeLayout;
 import io.tidemark.layout.UuidRendering;
@@ -55,7 +56,8 @@ final class RuleSteps {
           Field.of("sequence.periods.lateMillis", 0L, 2 * DAY, 400 * DAY),
           Field.of("sequence.numbering.earlyMillis", 0L, 2 * DAY, 40 * DAY),
           Field.of("sequence.numbering.chronological", false, true),
-          Field.of("sequence.numbering.sharedCounter", false, true),
+          Field.of(
+              "sequence.numbering.seriesCounter", SeriesCounter.SEPARATE, SeriesCounter.SHARED),
           Field.of("sequence.numbering.allowedSeries", List.of(), List.of("A"), Dice.SERIES),
           Field.of("sequence.numbering.maxLength", 0, 1, 3, 4, 7, 9, 12),
           Field.of(MODE, SequenceMode.MONOTONIC, SequenceMode.GAPLESS, SequenceMode.RANGE));
@@ -113,7 +115,10 @@ final class RuleSteps {
 
   /** Puts a whole new rule of another kind. */
   static Step putOtherKind(Dice dice) {
-    Kind kind = dice.percent(40) ? dice.pick(Kind.SNOWFLAKE, Kind.UUID7) : dice.pick(Kind.values());
+    Kind kind =
+        dice.percent(40)
+            ? dice.pick(Kind.SNOWFLAKE, Kind.UUID7, Kind.TIMESTAMP)
+            : dice.pick(Kind.values());
     Map<String, @Nullable Object> changes = new LinkedHashMap<>();
     addSome(changes, OF_LAYOUTS, 50, dice);
     addSome(changes, OF_TEXTS, 90, dice);

@@ -10,7 +10,6 @@ import io.tidemark.core.compensation.CompensationKey;
 import io.tidemark.core.transaction.TransactionAttempts;
 import io.tidemark.core.transaction.TransactionKey;
 import io.tidemark.core.transaction.TransactionRecord;
-import io.tidemark.core.value.FeatureLevel;
 import io.tidemark.core.value.NamespaceName;
 import io.tidemark.core.value.TenantId;
 import io.tidemark.node.access.guard.GuardedCompensations;
@@ -101,7 +100,7 @@ final class ScopeSteps {
   private static Step step(Request request) {
     return client -> {
       TransactionRecord before = stored(client, request.id());
-      boolean foreign = before != null && isForeign(client, before, request);
+      boolean foreign = before != null && isForeign(before, request);
       String text =
           "%s %s by the key for %s"
               .formatted(request.action(), request.id().id(), request.key().patterns());
@@ -129,11 +128,8 @@ final class ScopeSteps {
     };
   }
 
-  private static boolean isForeign(Client client, TransactionRecord row, Request request) {
-    // Below that level an opening carries no scope, so any key can take over an expired id.
-    boolean opens = request.action() == Action.OPEN || request.action() == Action.OPEN_WITH_ITEM;
-    return !needs(row).allMatch(request.key()::has)
-        && (!opens || client.cluster().hasLevel(FeatureLevel.TRANSACTION_OWNERS));
+  private static boolean isForeign(TransactionRecord row, Request request) {
+    return !needs(row).allMatch(request.key()::has);
   }
 
   private static boolean isOwn(@Nullable TransactionRecord row, Request request) {
@@ -166,8 +162,7 @@ final class ScopeSteps {
     Optional<String> firstPage = Optional.empty();
     switch (request.action()) {
       case OPEN, OPEN_WITH_ITEM ->
-          TransactionSteps.record(
-              client, tenant, transactions.reserve(context, opening(client, request)));
+          TransactionSteps.record(client, tenant, transactions.reserve(context, opening(request)));
       case COMMIT ->
           TransactionSteps.record(client, tenant, transactions.commit(context, id, true, attempt));
       case VOID ->
@@ -203,13 +198,12 @@ final class ScopeSteps {
     return true;
   }
 
-  private static OpenRequest opening(Client client, Request request) {
+  private static OpenRequest opening(Request request) {
     boolean hasItem = request.action() == Action.OPEN_WITH_ITEM;
-    boolean hasOwner = !hasItem && client.cluster().hasLevel(FeatureLevel.TRANSACTION_OWNERS);
     return new OpenRequest(
         new OpenRequest.Name.Given(request.id().id()),
         hasItem ? List.of(new OpenRequest.Item(request.namespace(), 1, false)) : List.of(),
-        hasOwner ? OPENER + request.key().patterns() : "",
+        hasItem ? "" : OPENER + request.key().patterns(),
         Duration.ofSeconds(30),
         List.of());
   }

@@ -198,6 +198,9 @@ final class ScriptWriter {
     dice.focusOnNew();
     dice.<Runnable>pick(this::cancelledAgain, this::redated).run();
     steps.addAll(ScopeSteps.scene(dice));
+    if (dice.percent(50)) {
+      steps.addAll(SeriesSteps.in(dice.pick(TenantId.DEFAULT, Dice.OTHER_TENANT)).scene(dice));
+    }
     return List.copyOf(steps);
   }
 
@@ -271,6 +274,7 @@ final class ScriptWriter {
             TenantSteps.put(tenant),
             RuleSteps.putSequence(dice),
             IssueSteps.byRef(dice),
+            SeriesSteps.in(tenant).takeFromAll(),
             TransactionSteps.openWithoutItems(dice),
             dice.pick(LEASES).apply(dice)));
     if (dice.percent(60)) {
@@ -300,6 +304,7 @@ final class ScriptWriter {
     }
     List.of(ISSUING, TRANSACTIONS, MARKS, LEASES, dice.pick(SUBJECTS))
         .forEach(kinds -> add(kinds, 1));
+    steps.add(SeriesSteps.in(tenant).takeFromAll());
     if (dice.percent(60)) {
       steps.add(
           Step.of(TenantSteps.setSuspended(tenant, false), dice.pick(REPLAYABLE).apply(dice)));

@@ -30,6 +30,7 @@ import io.tidemark.node.issue.CountedMetrics;
 import io.tidemark.node.issue.IdGenerators;
 import io.tidemark.node.issue.IssuingRules;
 import io.tidemark.node.issue.IssuingService;
+import io.tidemark.node.issue.SeriesRoom;
 import io.tidemark.node.issue.SplitMixBits;
 import io.tidemark.node.issue.lease.LeaseService;
 import io.tidemark.node.issue.period.PeriodClock;
@@ -70,6 +71,8 @@ import io.tidemark.node.register.document.DocumentService;
 import io.tidemark.node.register.event.EventService;
 import io.tidemark.node.register.gap.GapService;
 import io.tidemark.node.register.imports.ImportService;
+import io.tidemark.node.register.line.LineService;
+import io.tidemark.node.register.line.SeriesService;
 import io.tidemark.node.register.transaction.TransactionService;
 import io.tidemark.node.service.IdIssuing;
 import io.tidemark.node.service.IssueRequest;
@@ -104,6 +107,8 @@ final class ServedNode {
   final PreviewService previews;
   final RedisKeyService redisKeys;
   final MarkService marks;
+  final LineService lines;
+  final SeriesService series;
   final DecodingService decoding;
   final DocumentService documents;
   final ImportService imports;
@@ -191,11 +196,13 @@ final class ServedNode {
             commands,
             peers,
             state,
-            new LeaderRanges(context.counters(), state, leader),
+            new LeaderRanges(context.counters(), leader, state),
             shares,
             disk,
             clock,
             printing);
+    lines = new LineService(state, on.scans(), printing);
+    series = new SeriesService(commands, state, new SeriesRoom(disk, shares));
     decoding = new DecodingService(state, printing);
     documents = new DocumentService(commands, state, printing);
     imports = new ImportService(commands, state, shares, disk, printing);

@@ -14,6 +14,7 @@ import io.tidemark.core.namespace.NamespaceCommand;
 import io.tidemark.core.namespace.NamespaceOutcome;
 import io.tidemark.core.register.RegisterCommand;
 import io.tidemark.core.register.RegisterOutcome;
+import io.tidemark.core.series.SeriesOutcome;
 import io.tidemark.core.state.EventHead;
 import io.tidemark.core.tenant.DailyUsage;
 import io.tidemark.core.tenant.TenantCommand;
@@ -222,7 +223,7 @@ final class TenantLedger {
 
   private boolean isNew(TenantId tenant, Command command, Outcome outcome) {
     return switch (outcome) {
-      case LineOutcome.RangeReserved _, AccessOutcome.QuotaTaken _ -> true;
+      case LineOutcome.RangeReserved _, SeriesOutcome.Taken _, AccessOutcome.QuotaTaken _ -> true;
       case IdempotentOutcome.Executed o
           when o.stored().outcome() instanceof LineOutcome.HighWaterMarkRaised ->
           false;

@@ -4,10 +4,10 @@ import io.tidemark.core.access.ApiKeyRecord;
 import io.tidemark.core.access.TenantLimits;
 import io.tidemark.core.compensation.CompensationRecord;
 import io.tidemark.core.namespace.NamespaceRecord;
-import io.tidemark.core.namespace.Precondition;
 import io.tidemark.core.state.TableId;
 import io.tidemark.core.transaction.TransactionAttempts;
 import io.tidemark.core.transaction.TransactionRecord;
+import io.tidemark.core.value.Precondition;
 import io.tidemark.core.value.TenantId;
 import java.util.Map;
 import java.util.SplittableRandom;
@@ -26,7 +26,12 @@ final class TenantSteps {
                 client
                     .node()
                     .tenants
-                    .putTenant(context, tenant, TenantLimits.NONE, TenantLimits.Kept.NONE));
+                    .putTenant(
+                        context,
+                        tenant,
+                        TenantLimits.NONE,
+                        TenantLimits.Kept.NONE,
+                        Precondition.none()));
   }
 
   static Step setSuspended(TenantId tenant, boolean suspended) {

@@ -1,5 +1,6 @@
 package io.tidemark.server.command;
 
+import java.io.File;
 import java.io.IOException;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
@@ -9,8 +10,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Finds arguments that were not valid in the locale's encoding. The JVM replaces their invalid
- * bytes with U+FFFD, which would make different refs equal.
+ * Finds arguments that did not arrive as they were meant. The JVM replaces bytes that are invalid
+ * in the locale's encoding with U+FFFD, which would make different refs equal.
  */
 final class ArgumentText {
 
@@ -30,6 +31,21 @@ final class ArgumentText {
         .filter(argument ->
             argument.indexOf('\ufffd') >= 0 && !wasReceived(argument, received, charset))
         .findFirst();
+  }
+
+  /** Returns the first {@code @FILE} that picocli has replaced with nothing. */
+  static Optional<String> firstEmptyFile(List<String> arguments) {
+    return arguments.stream()
+        .filter(argument -> argument.startsWith("@") && isBlank(new File(argument.substring(1))))
+        .findFirst();
+  }
+
+  private static boolean isBlank(File file) {
+    try {
+      return file.isFile() && Files.readString(file.toPath()).isBlank();
+    } catch (IOException e) {
+      return false;
+    }
   }
 
   private static boolean wasReceived(String argument, Path received, Charset charset) {

@@ -1,9 +1,12 @@
 package io.tidemark.server.command;
 
+import io.tidemark.node.config.PathText;
 import java.io.PrintWriter;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.util.Locale;
+import java.util.Optional;
 import picocli.CommandLine;
 import picocli.CommandLine.HelpCommand;
 import picocli.CommandLine.Model.OptionSpec;
@@ -25,11 +28,20 @@ public final class CommandSetup {
   /** Adds help and error handling to a command and to the subcommands that it has so far. */
   public static CommandLine configure(CommandLine top) {
     top.setCaseInsensitiveEnumValuesAllowed(true)
+        .registerConverter(Path.class, CommandSetup::path)
         .setParameterExceptionHandler((error, _) -> UsageErrors.report(error))
         .setExecutionExceptionHandler(CommandSetup::failed);
     top.setExecutionStrategy(CommandSetup::execute);
     addHelp(top);
     return top;
+  }
+
+  private static Path path(String text) {
+    try {
+      return PathText.parse(text);
+    } catch (IllegalArgumentException e) {
+      throw new CommandLine.TypeConversionException(e.getMessage());
+    }
   }
 
   /** Adds the help option to every command except {@code help}, which has its own. */
@@ -47,20 +59,25 @@ public final class CommandSetup {
     command.getSubcommands().values().forEach(CommandSetup::addHelp);
   }
 
-  /** Runs the command, unless an argument was damaged by decoding. */
+  /** Runs the command, unless an argument was damaged by decoding, or has vanished. */
   private static int execute(CommandLine.ParseResult arguments) {
     Charset charset =
         Charset.forName(System.getProperty("native.encoding"), StandardCharsets.UTF_8);
-    String damaged =
+    Optional<String> refusal =
         ArgumentText.firstDamaged(arguments.expandedArgs(), ArgumentText.RECEIVED, charset)
-            .orElse(null);
-    if (damaged == null) {
+            .map(damaged ->
+                "the argument '%s' is not valid %s; convert it to UTF-8, and set LC_ALL=C.UTF-8"
+                    .formatted(damaged, charset))
+            .or(() ->
+                ArgumentText.firstEmptyFile(arguments.originalArgs())
+                    .map(
+                        "the file of arguments '%s' is empty; fill it, or leave it out"
+                            ::formatted));
+    if (refusal.isEmpty()) {
       return new CommandLine.RunLast().execute(arguments);
     }
     PrintWriter err = arguments.commandSpec().commandLine().getErr();
-    err.println(
-        "the argument '%s' is not valid %s; convert it to UTF-8, and set LC_ALL=C.UTF-8"
-            .formatted(damaged, charset));
+    err.println(refusal.get());
     err.flush();
     return CommandLine.ExitCode.USAGE;
   }

@@ -6,12 +6,15 @@ import io.tidemark.access.Grants;
 import io.tidemark.access.SecretHash;
 import io.tidemark.core.command.Command;
 import io.tidemark.core.value.FeatureLevel;
+import io.tidemark.core.value.Precondition;
 import io.tidemark.core.value.TenantId;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** Commands that change keys, tenants, token issuers and the access mode. */
 public sealed interface AccessCommand extends Command
     permits AccessCommand.CreateKey,
+        AccessCommand.ConfirmSecret,
         AccessCommand.DeleteTenant,
         AccessCommand.BootstrapAccess,
         AccessCommand.NoteKeyUse,
@@ -60,9 +63,34 @@ public sealed interface AccessCommand extends Command
    * Replaces the secret of a key.
    *
    * @param overlapMillis how long the previous secret stays valid
+   * @param presented if the key rotates itself, the secret that the caller presented. It then stays
+   *     valid at least until {@link ConfirmSecret}, and can repeat the rotation until then
    */
-  record RotateKey(AccessKeyId id, SecretHash secret, long overlapMillis)
-      implements AccessCommand {}
+  record RotateKey(
+      AccessKeyId id, SecretHash secret, long overlapMillis, @Nullable SecretHash presented)
+      implements AccessCommand {
+
+    /** Creates a command that awaits no confirmation. */
+    public RotateKey(AccessKeyId id, SecretHash secret, long overlapMillis) {
+      this(id, secret, overlapMillis, null);
+    }
+
+    @Override
+    public int featureLevel() {
+      return presented == null
+          ? AccessCommand.super.featureLevel()
+          : FeatureLevel.CONFIRMED_SECRETS;
+    }
+  }
+
+  /** Records that a key which rotated itself has presented its new secret. */
+  record ConfirmSecret(AccessKeyId id, SecretHash secret) implements AccessCommand {
+
+    @Override
+    public int featureLevel() {
+      return FeatureLevel.CONFIRMED_SECRETS;
+    }
+  }
 
   /** Revokes a key immediately and permanently. */
   record RevokeKey(AccessKeyId id) implements AccessCommand {}
@@ -105,16 +133,20 @@ public sealed interface AccessCommand extends Command
   record TakeQuota(long countMin, long countWanted) implements AccessCommand {}
 
   /** Creates a tenant, or changes its limits. */
-  record PutTenant(TenantId tenant, TenantLimits limits, TenantLimits.Kept kept)
+  record PutTenant(
+      TenantId tenant, TenantLimits limits, TenantLimits.Kept kept, Precondition precondition)
       implements AccessCommand {
 
     /** Creates a command that replaces all limits. */
     public PutTenant(TenantId tenant, TenantLimits limits) {
-      this(tenant, limits, TenantLimits.Kept.NONE);
+      this(tenant, limits, TenantLimits.Kept.NONE, Precondition.none());
     }
 
     @Override
     public int featureLevel() {
+      if (!(precondition instanceof Precondition.None)) {
+        return FeatureLevel.ACCESS_PRECONDITIONS;
+      }
       return kept.equals(TenantLimits.Kept.NONE)
           ? AccessCommand.super.featureLevel()
           : FeatureLevel.KEPT_FIELDS;
@@ -122,5 +154,17 @@ public sealed interface AccessCommand extends Command
   }
 
   /** Deletes a tenant that has no keys and no live namespaces. */
-  record DeleteTenant(TenantId tenant) implements AccessCommand {}
+  record DeleteTenant(TenantId tenant, Precondition precondition) implements AccessCommand {
+
+    public DeleteTenant(TenantId tenant) {
+      this(tenant, Precondition.none());
+    }
+
+    @Override
+    public int featureLevel() {
+      return precondition instanceof Precondition.None
+          ? FeatureLevel.ACCESS
+          : FeatureLevel.ACCESS_PRECONDITIONS;
+    }
+  }
 }

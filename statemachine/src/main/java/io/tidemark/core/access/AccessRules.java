@@ -32,6 +32,9 @@ import org.jspecify.annotations.Nullable;
  *       revoked has no effect.
  *   <li>A caller can only grant permissions that it has, and only within its {@link Restrictions}.
  *       Revoking compares only permissions, so that any administrator can revoke a leaked key.
+ *   <li>All keys whose secrets a caller can obtain share its rate.
+ *   <li>A key that rotates itself keeps its secret until the new one is used. From then on, the old
+ *       one can't rotate it.
  *   <li>While access is enforced, at least one root key without an expiry exists. Only a restored
  *       cluster whose backup had none can lack it, until {@link #resetRoot}.
  * </ol>
@@ -81,9 +84,16 @@ public final class AccessRules {
     Terms terms =
         new Terms(
             command.description(), command.grants(), granted.networks(), granted.idsPerSecond());
-    return store(
-        transition,
-        record(transition, envelope, command.id(), command.secret(), terms, granted.endMillis()));
+    ApiKeyRecord key =
+        record(transition, envelope, command.id(), command.secret(), terms, granted.endMillis())
+            .sharing(own.rates());
+    if (key.rates().size() > ApiKeyRecord.RATES_MAX) {
+      return Rejected.of(
+          RejectionReason.LIMIT_REACHED,
+          "your key is already under %d nested rate limits; leave the rate out to pass yours on"
+              .formatted(ApiKeyRecord.RATES_MAX));
+    }
+    return store(transition, key);
   }
 
   public static Outcome rotate(
@@ -113,6 +123,18 @@ public final class AccessRules {
     if (excessive != null) {
       return excessive;
     }
+    if (own.gainsRateFrom(stored)) {
+      return Rejected.of(
+          RejectionReason.NOT_ALLOWED,
+          "your key has a rate limit, and can't rotate key %s, which doesn't share it; use a key without a rate, or revoke that one"
+              .formatted(command.id()));
+    }
+    SecretHash presented = command.presented();
+    if (presented != null && !stored.secretInUse().isSame(presented)) {
+      return Rejected.of(
+          RejectionReason.NOT_ALLOWED,
+          "this secret was rotated out; send the current secret of key " + command.id());
+    }
     if (command.overlapMillis() < 0 || command.overlapMillis() > LIFE_MILLIS_MAX) {
       return Rejected.of(RejectionReason.BAD_COMMAND, "the overlap is out of bounds");
     }
@@ -121,10 +143,23 @@ public final class AccessRules {
         command.overlapMillis() == 0
             ? 0
             : transition.lifetimeStartMillis(envelope) + command.overlapMillis();
-    ApiKeyRecord rotated = stored.rotated(command.secret(), formerEndMillis, envelope);
+    ApiKeyRecord rotated =
+        stored.rotated(command.secret(), formerEndMillis, presented != null, envelope);
     transition.put(ApiKeyRecord.TABLE, stored.id(), rotated);
     changed(transition);
     return new AccessOutcome.ApiKeyStored(rotated);
+  }
+
+  /** Changes nothing if the secret is confirmed already, or has been replaced. */
+  public static Outcome confirm(Transition transition, AccessCommand.ConfirmSecret command) {
+    ApiKeyRecord stored = transition.view().table(ApiKeyRecord.TABLE).get(command.id());
+    if (stored == null || !stored.awaits(command.secret())) {
+      return new AccessOutcome.ApiKeyUseNoted();
+    }
+    ApiKeyRecord confirmed = stored.confirmed();
+    transition.put(ApiKeyRecord.TABLE, stored.id(), confirmed);
+    changed(transition);
+    return new AccessOutcome.ApiKeyStored(confirmed);
   }
 
   public static Outcome revoke(

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * their own.
  *
  * <p>The log enforces this from {@link io.tidemark.core.value.FeatureLevel#INHERITED_RESTRICTIONS}
- * on. Below it, nodes do before they propose.
+ * on.
  *
  * @param networks the networks from which the key is accepted; empty for any
  * @param idsPerSecond the rate limit on each node; 0 for unlimited

@@ -2,6 +2,7 @@ package io.tidemark.core.access;
 
 import io.tidemark.access.AccessKeyId;
 import io.tidemark.core.value.FeatureLevel;
+import io.tidemark.core.value.Precondition;
 import java.util.List;
 
 /** Commands on signing keys and trusted token issuers, decided by {@link TokenRules}. */
@@ -29,15 +30,29 @@ public sealed interface TokenCommand extends AccessCommand {
       TokenIssuer trusted,
       List<String> keys,
       boolean removesClaims,
-      boolean keepsSubjects)
+      boolean keepsSubjects,
+      Precondition precondition)
       implements TokenCommand {
 
     public PutTokenIssuer {
       keys = List.copyOf(keys);
     }
 
+    /** Creates an unconditional command. */
+    public PutTokenIssuer(
+        TokenIssuerName name,
+        TokenIssuer trusted,
+        List<String> keys,
+        boolean removesClaims,
+        boolean keepsSubjects) {
+      this(name, trusted, keys, removesClaims, keepsSubjects, Precondition.none());
+    }
+
     @Override
     public int featureLevel() {
+      if (!(precondition instanceof Precondition.None)) {
+        return FeatureLevel.ACCESS_PRECONDITIONS;
+      }
       if (keepsSubjects) {
         return FeatureLevel.KEPT_FIELDS;
       }
@@ -50,7 +65,20 @@ public sealed interface TokenCommand extends AccessCommand {
   }
 
   /** Deletes a trusted issuer. */
-  record DeleteTokenIssuer(TokenIssuerName name) implements TokenCommand {}
+  record DeleteTokenIssuer(TokenIssuerName name, Precondition precondition)
+      implements TokenCommand {
+
+    public DeleteTokenIssuer(TokenIssuerName name) {
+      this(name, Precondition.none());
+    }
+
+    @Override
+    public int featureLevel() {
+      return precondition instanceof Precondition.None
+          ? FeatureLevel.ACCESS
+          : FeatureLevel.ACCESS_PRECONDITIONS;
+    }
+  }
 
   /**
    * Stores the keys that a token issuer currently publishes. Nodes propose this on their own.

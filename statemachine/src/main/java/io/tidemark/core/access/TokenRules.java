@@ -9,9 +9,11 @@ import io.tidemark.core.command.Outcome.Rejected;
 import io.tidemark.core.command.RejectionReason;
 import io.tidemark.core.state.Transition;
 import io.tidemark.core.value.FeatureLevel;
+import io.tidemark.core.value.Precondition;
 import io.tidemark.core.value.TenantId;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** Decides changes to signing keys and trusted token issuers. */
 public final class TokenRules {
@@ -79,6 +81,10 @@ public final class TokenRules {
       return misplaced;
     }
     TokenIssuerRecord stored = transition.view().table(TokenIssuerRecord.TABLE).get(command.name());
+    Rejected unmet = unmet(command.name(), command.precondition(), stored);
+    if (unmet != null) {
+      return unmet;
+    }
     // A request that omits the tenant would give a customer's users roles in the default one.
     if (stored != null
         && envelope.tenant().equals(TenantId.DEFAULT)
@@ -131,8 +137,13 @@ public final class TokenRules {
     if (denied != null) {
       return denied;
     }
-    if (transition.view().table(TokenIssuerRecord.TABLE).get(command.name()) == null) {
+    TokenIssuerRecord stored = transition.view().table(TokenIssuerRecord.TABLE).get(command.name());
+    if (stored == null) {
       return unknown(command.name());
+    }
+    Rejected unmet = unmet(command.name(), command.precondition(), stored);
+    if (unmet != null) {
+      return unmet;
     }
     transition.delete(TokenIssuerRecord.TABLE, command.name());
     AccessRules.changed(transition);
@@ -173,6 +184,11 @@ public final class TokenRules {
     transition.put(TokenIssuerRecord.TABLE, issuer.name(), issuer);
     AccessRules.changed(transition);
     return new TokenOutcome.TokenIssuerStored(issuer, created);
+  }
+
+  private static @Nullable Rejected unmet(
+      TokenIssuerName name, Precondition precondition, @Nullable TokenIssuerRecord stored) {
+    return Fingerprints.unmet("token issuer " + name, precondition, Fingerprints.of(stored));
   }
 
   private static Rejected unknown(TokenIssuerName name) {

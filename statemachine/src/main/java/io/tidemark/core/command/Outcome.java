@@ -10,6 +10,11 @@ import java.util.List;
  */
 public interface Outcome {
 
+  /** Returns as how many idempotency records it counts when it is stored for a retry. */
+  default int idempotencyRecords() {
+    return 1;
+  }
+
   /**
    * The command changed nothing.
    *

@@ -93,5 +93,7 @@ public enum RejectionReason {
   /** The document or period is not after the date through which the books are closed. */
   BOOKS_CLOSED,
   /** The tenant is suspended, and the command would give it something new. */
-  TENANT_SUSPENDED
+  TENANT_SUSPENDED,
+  /** The line's next values are in the leader's memory, so the proposer must ask for them. */
+  HELD_BY_LEADER
 }

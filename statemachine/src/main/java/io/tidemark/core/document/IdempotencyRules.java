@@ -1,5 +1,7 @@
 package io.tidemark.core.document;
 
+import io.tidemark.core.access.AccessCommand;
+import io.tidemark.core.access.AccessRules;
 import io.tidemark.core.access.TenantRecord;
 import io.tidemark.core.command.Command;
 import io.tidemark.core.command.Envelope;
@@ -11,6 +13,8 @@ import io.tidemark.core.line.SkipRules;
 import io.tidemark.core.namespace.NamespaceRecord;
 import io.tidemark.core.namespace.NamespaceRules;
 import io.tidemark.core.namespace.RefHold;
+import io.tidemark.core.series.SeriesCommand;
+import io.tidemark.core.series.SeriesRules;
 import io.tidemark.core.state.EntryIdempotencyRecords;
 import io.tidemark.core.state.HistoryLimits;
 import io.tidemark.core.state.IdempotencyIndex;
@@ -101,6 +105,7 @@ public final class IdempotencyRules {
     if (outcome instanceof Rejected) {
       return outcome;
     }
+    records.scheduleExpiry(DELETED_MIN * (outcome.idempotencyRecords() - 1));
     IdempotencyRecord record = transition.putIdempotencyRecord(key, command.fingerprint(), outcome);
     return new IdempotentOutcome.Executed(record, false, record.endMillis() - now);
   }
@@ -132,11 +137,23 @@ public final class IdempotencyRules {
       case LineCommand.ReserveRange c -> RefRules.reserveByKey(transition, envelope, c);
       case LineCommand.RaiseHighWaterMark c -> SkipRules.raise(transition, envelope, c);
       case LineCommand.SkipValues c -> SkipRules.skip(transition, envelope, c);
+      case SeriesCommand.Take c -> take(transition, envelope, c);
+      case SeriesCommand.Raise c -> SeriesRules.decide(transition, envelope, c);
       case IdempotentCommand.KeepIds c -> keep(transition, envelope, c);
+      case AccessCommand.CreateKey c -> AccessRules.create(transition, envelope, c);
+      case AccessCommand.RotateKey c -> AccessRules.rotate(transition, envelope, c);
       default ->
           Rejected.of(
               RejectionReason.BAD_COMMAND, "this command does not support an idempotency key");
     };
+  }
+
+  private static Outcome take(
+      Transition transition, Envelope envelope, SeriesCommand.Take command) {
+    NamespaceRecord namespace =
+        NamespaceRules.live(transition, envelope.tenant(), command.namespace());
+    Rejected held = namespace == null ? null : RefHold.of(transition.view()).refusal(namespace);
+    return held != null ? held : SeriesRules.decide(transition, envelope, command);
   }
 
   private static Outcome keep(

@@ -1,7 +1,9 @@
 package io.tidemark.core.document;
 
+import io.tidemark.core.access.AccessCommand;
 import io.tidemark.core.command.Command;
 import io.tidemark.core.line.LineCommand;
+import io.tidemark.core.series.SeriesCommand;
 import io.tidemark.core.value.DocumentId;
 import io.tidemark.core.value.FeatureLevel;
 import io.tidemark.core.value.NamespaceName;
@@ -24,14 +26,19 @@ public sealed interface IdempotentCommand extends Command {
    * @param fingerprint the hash of the request's parameters, to detect reuse of the key for another
    *     request
    * @param command {@link LineCommand.ReserveRange}, {@link LineCommand.RaiseHighWaterMark}, {@link
-   *     LineCommand.SkipValues} or {@link KeepIds}
+   *     LineCommand.SkipValues}, {@link SeriesCommand.Take}, {@link SeriesCommand.Raise}, {@link
+   *     KeepIds}, {@link AccessCommand.CreateKey} or {@link AccessCommand.RotateKey}
    */
   record Execute(RequestHash request, RequestHash fingerprint, Command command)
       implements IdempotentCommand {
 
     @Override
     public int featureLevel() {
-      return Math.max(FeatureLevel.IDEMPOTENCY, command.featureLevel());
+      int own =
+          command instanceof AccessCommand
+              ? FeatureLevel.IDEMPOTENT_KEY_CHANGES
+              : FeatureLevel.IDEMPOTENCY;
+      return Math.max(own, command.featureLevel());
     }
   }
 

@@ -33,6 +33,8 @@ public record Fault(Cause cause, String detail, @Nullable Throwable thrown) {
     FENCED(78),
     /** The feature level is too low for this version, and an earlier one still runs. */
     LEVEL_TOO_LOW(6),
+    /** This node's disk or memory went back in time, or a disk that elected its leader did. */
+    OLDER_DISK(6),
     /** Anything that should not be possible. */
     UNEXPECTED(79);
 

@@ -46,11 +46,13 @@ public final class IssuerRules {
   public static boolean isAllowed(Envelope envelope) {
     return envelope.principal().isEmpty()
         && switch (envelope.command()) {
+          case LineCommand.ReserveRange c -> c.route() != LineCommand.Route.LEADER;
+          case LineCommand.ReserveTimestamps c -> c.route() != LineCommand.Route.LEADER;
           case IssuerCommand _,
               WindowCommand _,
-              LineCommand.ReserveRange _,
               LineCommand.SealRange _,
               AccessCommand.TakeQuota _,
+              AccessCommand.ConfirmSecret _,
               AccessCommand.NoteKeyUse _,
               EventCommand.RecordDenials _ ->
               true;

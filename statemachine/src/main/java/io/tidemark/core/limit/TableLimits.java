@@ -13,6 +13,7 @@ import io.tidemark.core.line.GapRecord;
 import io.tidemark.core.line.ReservedRecord;
 import io.tidemark.core.line.SeriesRecord;
 import io.tidemark.core.namespace.ReservedCapacityRecord;
+import io.tidemark.core.series.UnprintedSeries;
 import io.tidemark.core.state.HistoryLimits;
 import io.tidemark.core.state.IdempotencyBatch;
 import io.tidemark.core.state.IdempotencyCount;
@@ -75,7 +76,9 @@ public final class TableLimits {
         || table.equals(Corrections.TABLE)) {
       return limits.documents() + limits.transactions() * TransactionCommand.ITEMS_MAX;
     }
-    if (table.equals(RefRecord.TABLE) || table.equals(RefOfValue.TABLE)) {
+    if (table.equals(RefRecord.TABLE)
+        || table.equals(RefOfValue.TABLE)
+        || table.equals(UnprintedSeries.TABLE)) {
       return limits.documents();
     }
     if (table.equals(TransactionRecord.TABLE) || table.equals(TransactionDeadline.TABLE)) {

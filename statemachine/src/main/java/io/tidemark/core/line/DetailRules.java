@@ -39,6 +39,9 @@ public final class DetailRules {
   /** Returns a rejection unless there is a valid series exactly if the template prints one. */
   public static @Nullable Rejected seriesRefusal(NamespaceRecord namespace, String series) {
     SequenceRule rule = namespace.rule().sequence();
+    if (rule != null && rule.hasUnprintedSeries()) {
+      return unprinted(namespace, series);
+    }
     String detail;
     if (rule == null || !rule.hasSeries()) {
       if (series.isEmpty()) {
@@ -80,6 +83,23 @@ public final class DetailRules {
             "'%s' is too long for the max_length of namespace %s, %d characters per ID"
                 .formatted(series, namespace.name(), numbering.maxLength()))
         : null;
+  }
+
+  /** Returns the rejection of anything that needs a line, in a namespace of unprinted series. */
+  private static Rejected unprinted(NamespaceRecord namespace, String series) {
+    return series.isEmpty()
+        ? invalidSeries(
+            "is required, because namespace %s counts in unprinted series"
+                .formatted(namespace.name()))
+        : noDocuments(namespace);
+  }
+
+  /** Returns the rejection of a document in a namespace of unprinted series. */
+  public static Rejected noDocuments(NamespaceRecord namespace) {
+    return Rejected.of(
+        RejectionReason.WRONG_KIND,
+        "namespace %s counts in unprinted series, which have no refs, dates, transactions or imports; send an Idempotency-Key to make a retry safe"
+            .formatted(namespace.name()));
   }
 
   private static Rejected invalidSeries(String detail) {

@@ -128,15 +128,8 @@ public record ForeignValue(
     LineRules.begin(transition, key, line, namespace);
     long end = value + rule.step();
     LineRecord taken =
-        new LineRecord(
-            Math.max(end, line.highWaterMark()),
-            line.reservedTotal() + 1,
-            line.rangesKept(),
-            line.raiseNonce(),
-            line.raiseIncarnation(),
-            line.period(),
-            DetailRules.lastDay(rule, line, details),
-            line.samples());
+        line.withMark(Math.max(end, line.highWaterMark()), line.reservedTotal() + 1)
+            .withLastDay(DetailRules.lastDay(rule, line, details));
     if (value >= line.highWaterMark()) {
       DocumentDetails ofSpan =
           new DocumentDetails(

@@ -1,6 +1,7 @@
 package io.tidemark.core.line;
 
 import io.tidemark.core.command.Command;
+import io.tidemark.core.namespace.NamespaceCommand;
 import io.tidemark.core.namespace.NamespaceRule;
 import io.tidemark.core.namespace.SequenceRule;
 import io.tidemark.core.value.DocumentDetails;
@@ -8,10 +9,11 @@ import io.tidemark.core.value.FeatureLevel;
 import io.tidemark.core.value.NamespaceName;
 import io.tidemark.core.value.PeriodLabel;
 import io.tidemark.core.value.TimeWindow;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Commands on number lines, decided by {@link LineRules}, {@link SkipRules} and {@link
- * RangeHistory}.
+ * Commands on number lines, decided by {@link LineRules}, {@link TimestampRules}, {@link SkipRules}
+ * and {@link RangeHistory}.
  */
 public sealed interface LineCommand extends Command {
 
@@ -21,9 +23,22 @@ public sealed interface LineCommand extends Command {
   /** The {@link ReserveRange#dateEndMillis} of a command whose date, if any, stays valid. */
   long NO_DATE_END = 0;
 
+  /** How a reservation relates to the range that the leader holds of a {@code monotonic} line. */
+  enum Route {
+    /** It moves the mark in any case, which ends that range. */
+    ANY,
+    /**
+     * It is rejected while the line {@linkplain LineRecord#showsRangeOf shows} such a range. A
+     * retry with the same nonce gets the same values, as long as they are the line's last.
+     */
+    DIRECT,
+    /** It is that range: the leader keeps the values that no request waits for. */
+    LEADER
+  }
+
   /**
-   * Reserves the next values of a line for the proposing incarnation. Not idempotent: a retry
-   * reserves another range.
+   * Reserves the next values of a line for the proposing incarnation. A retry reserves another
+   * range, unless its route is {@link Route#DIRECT}.
    *
    * @param generation the namespace generation that the proposer expects; a mismatch is rejected
    * @param countMin the smallest acceptable number of values, at least 1
@@ -45,8 +60,55 @@ public sealed interface LineCommand extends Command {
       TimeWindow period,
       boolean late,
       DocumentDetails details,
-      long dateEndMillis)
+      long dateEndMillis,
+      Route route)
       implements LineCommand {
+
+    /** For a command that ends the leader's range. */
+    public ReserveRange(
+        NamespaceName namespace,
+        long generation,
+        PeriodLabel label,
+        long countMin,
+        long countWanted,
+        TimeWindow period,
+        boolean late,
+        DocumentDetails details,
+        long dateEndMillis) {
+      this(
+          namespace,
+          generation,
+          label,
+          countMin,
+          countWanted,
+          period,
+          late,
+          details,
+          dateEndMillis,
+          Route.ANY);
+    }
+
+    /** For values of the current period, without a date or a series. */
+    public ReserveRange(
+        NamespaceName namespace,
+        long generation,
+        PeriodLabel label,
+        long countMin,
+        long countWanted,
+        TimeWindow period,
+        Route route) {
+      this(
+          namespace,
+          generation,
+          label,
+          countMin,
+          countWanted,
+          period,
+          /* late= */ false,
+          DocumentDetails.NONE,
+          NO_DATE_END,
+          route);
+    }
 
     /** For a command without a date, or with the caller's. */
     public ReserveRange(
@@ -63,6 +125,9 @@ public sealed interface LineCommand extends Command {
 
     @Override
     public int featureLevel() {
+      if (route != Route.ANY) {
+        return FeatureLevel.DIRECT_INCREMENTS;
+      }
       if (dateEndMillis != NO_DATE_END) {
         return FeatureLevel.DATE_ENDS;
       }
@@ -70,6 +135,45 @@ public sealed interface LineCommand extends Command {
         return details.featureLevel();
       }
       return late ? NamespaceRule.STATUTORY_LEVEL : period.equals(TimeWindow.EMPTY) ? 1 : 2;
+    }
+  }
+
+  /**
+   * Creates a namespace and reserves its first values {@linkplain Route#DIRECT directly}, or does
+   * neither.
+   *
+   * @param put its precondition must be that the name was never used
+   */
+  record CreateCounter(NamespaceCommand.PutNamespace put, long count) implements LineCommand {
+    @Override
+    public int featureLevel() {
+      return Math.max(FeatureLevel.DIRECT_INCREMENTS, put.featureLevel());
+    }
+  }
+
+  /**
+   * Reserves the next values of a {@code timestamp} namespace. A retry reserves another range.
+   *
+   * @param generation as in {@link ReserveRange}
+   * @param stamp the lowest acceptable value, which stands for the proposer's time
+   * @param count the fewest values, 1 to {@link SequenceRule#RANGE_SIZE_MAX}
+   * @param endMillis for the {@linkplain Route#LEADER leader's range}, the time up to which it
+   *     reaches at least; otherwise {@link #NO_END}
+   */
+  record ReserveTimestamps(
+      NamespaceName namespace, long generation, long stamp, long count, long endMillis)
+      implements LineCommand {
+
+    /** Reserves only the count. */
+    public static final long NO_END = 0;
+
+    public Route route() {
+      return endMillis == NO_END ? Route.ANY : Route.LEADER;
+    }
+
+    @Override
+    public int featureLevel() {
+      return FeatureLevel.TIMESTAMPS;
     }
   }
 
@@ -106,6 +210,8 @@ public sealed interface LineCommand extends Command {
    * @param cause {@code RAISED}, or {@code EXTERNAL} to continue after another system, which can be
    *     repeated while the mark stands at {@code to}
    * @param reason free text; may be empty
+   * @param byLeader null unless the leader has skipped the values, and the command only records
+   *     that
    */
   record SkipValues(
       NamespaceName namespace,
@@ -115,8 +221,22 @@ public sealed interface LineCommand extends Command {
       TimeWindow period,
       long to,
       GapRecord.Cause cause,
-      String reason)
+      String reason,
+      @Nullable LeaderSkip byLeader)
       implements LineCommand {
+
+    /** For a command that moves the mark. */
+    public SkipValues(
+        NamespaceName namespace,
+        long generation,
+        String series,
+        PeriodLabel label,
+        TimeWindow period,
+        long to,
+        GapRecord.Cause cause,
+        String reason) {
+      this(namespace, generation, series, label, period, to, cause, reason, null);
+    }
 
     /** The maximum length of a reason. */
     public static final int REASON_LENGTH_MAX = 255;
@@ -128,7 +248,15 @@ public sealed interface LineCommand extends Command {
 
     @Override
     public int featureLevel() {
-      return FeatureLevel.REGISTER;
+      return byLeader == null ? FeatureLevel.REGISTER : FeatureLevel.DIRECT_INCREMENTS;
     }
   }
+
+  /**
+   * Says that the leader has skipped values of its range, which lie below the mark.
+   *
+   * @param from the first of them
+   * @param term the leader's. No other knows of the skip, so it is recorded only in this term
+   */
+  record LeaderSkip(long from, long term) {}
 }

@@ -1,5 +1,6 @@
 package io.tidemark.core.line;
 
+import io.tidemark.core.command.Envelope;
 import io.tidemark.core.state.TableId;
 import io.tidemark.core.value.IncarnationNumber;
 import io.tidemark.core.value.TimeWindow;
@@ -17,6 +18,8 @@ import io.tidemark.core.value.TimeWindow;
  *     TimeWindow#EMPTY} for a line that never resets
  * @param lastDay the latest date of its documents while the rule is chronological; else empty
  * @param samples its recent use, if it is {@code monotonic}
+ * @param lastRange what it last reserved while it was {@code monotonic}
+ * @param summary its use in the minute of that range
  */
 public record LineRecord(
     long highWaterMark,
@@ -26,12 +29,14 @@ public record LineRecord(
     IncarnationNumber raiseIncarnation,
     TimeWindow period,
     String lastDay,
-    UseSamples samples) {
+    UseSamples samples,
+    LastRange lastRange,
+    PendingSummary summary) {
 
   /** Where these records are stored. */
   public static final TableId<LineKey, LineRecord> TABLE = new TableId<>("lines", 2);
 
-  /** A line without a last date. */
+  /** A line without a last date, and without a record of its use. */
   public LineRecord(
       long highWaterMark,
       long reservedTotal,
@@ -47,7 +52,17 @@ public record LineRecord(
         raiseIncarnation,
         period,
         "",
-        UseSamples.NONE);
+        UseSamples.NONE,
+        LastRange.NONE,
+        PendingSummary.NONE);
+  }
+
+  /**
+   * Returns whether the leader of a term may hold values below the mark. Any other move of the mark
+   * ends its range. Below {@link FeatureLevel#DIRECT_INCREMENTS}, no line shows that.
+   */
+  public boolean showsRangeOf(long term) {
+    return lastRange.leaderTerm() == term && term > 0 && lastRange.end() == highWaterMark;
   }
 
   LineRecord withRangesKept(int count) {
@@ -59,7 +74,9 @@ public record LineRecord(
         raiseIncarnation,
         period,
         lastDay,
-        samples);
+        samples,
+        lastRange,
+        summary);
   }
 
   public LineRecord withLastDay(String day) {
@@ -71,12 +88,55 @@ public record LineRecord(
         raiseIncarnation,
         period,
         day,
-        samples);
+        samples,
+        lastRange,
+        summary);
   }
 
   /** Returns a copy whose mark has skipped values. */
   public LineRecord withMark(long mark) {
+    return withMark(mark, reservedTotal);
+  }
+
+  LineRecord withMark(long mark, long total) {
     return new LineRecord(
-        mark, reservedTotal, rangesKept, raiseNonce, raiseIncarnation, period, lastDay, samples);
+        mark,
+        total,
+        rangesKept,
+        raiseNonce,
+        raiseIncarnation,
+        period,
+        lastDay,
+        samples,
+        lastRange,
+        summary);
+  }
+
+  LineRecord raisedBy(Envelope envelope, long mark) {
+    return new LineRecord(
+        mark,
+        reservedTotal,
+        rangesKept,
+        envelope.nonce(),
+        envelope.incarnation(),
+        period,
+        lastDay,
+        samples,
+        lastRange,
+        summary);
+  }
+
+  public LineRecord withSummary(PendingSummary next) {
+    return new LineRecord(
+        highWaterMark,
+        reservedTotal,
+        rangesKept,
+        raiseNonce,
+        raiseIncarnation,
+        period,
+        lastDay,
+        samples,
+        lastRange,
+        next);
   }
 }

@@ -6,6 +6,7 @@ import io.tidemark.core.command.Outcome.Rejected;
 import io.tidemark.core.command.RejectionReason;
 import io.tidemark.core.fault.BrokenInvariantException;
 import io.tidemark.core.namespace.ClosedBooks;
+import io.tidemark.core.namespace.Kind;
 import io.tidemark.core.namespace.NamespaceRecord;
 import io.tidemark.core.namespace.NamespaceRules;
 import io.tidemark.core.namespace.SequenceMode;
@@ -22,7 +23,7 @@ import io.tidemark.core.value.TenantId;
 import io.tidemark.core.value.TimeWindow;
 import org.jspecify.annotations.Nullable;
 
-/** Decides every reservation. Only {@link #raiseMark} moves a high-water mark. */
+/** Decides the reservations of sequences. Only {@link #raiseMark} moves a high-water mark. */
 public final class LineRules {
 
   /** What values are reserved for. */
@@ -37,6 +38,9 @@ public final class LineRules {
      */
     RESERVED_CAPACITY
   }
+
+  private static final Rejected HELD_BY_LEADER =
+      Rejected.of(RejectionReason.HELD_BY_LEADER, "the leader holds the next values");
 
   private LineRules() {}
 
@@ -84,7 +88,7 @@ public final class LineRules {
     if (namespace == null) {
       return NamespaceRules.notFound(command.namespace());
     }
-    if (namespace.generation() != command.generation()) {
+    if (!namespace.issuesAs(command.generation())) {
       return Rejected.of(
           RejectionReason.STALE_GENERATION,
           "namespace %s is at generation %d, not %d"
@@ -108,6 +112,12 @@ public final class LineRules {
           "counts %d to %d are not within 1..%d"
               .formatted(command.countMin(), command.countWanted(), SequenceRule.RANGE_SIZE_MAX));
     }
+    // A request has its own record of retries, and must never get the values of the last range.
+    if (purpose != Purpose.HOLDING && command.route() != LineCommand.Route.ANY) {
+      return Rejected.of(
+          RejectionReason.BAD_COMMAND,
+          "a reservation with a ref or an idempotency key can't have a route");
+    }
     // A node that issues from memory prints the date by its own clock.
     boolean needsDate =
         purpose == Purpose.HOLDING ? rule.numbering().chronological() : rule.needsDate();
@@ -121,6 +131,16 @@ public final class LineRules {
     }
     LineKey key = Lines.open(transition, namespace, series, command.label());
     LineRecord stored = stored(transition, key, namespace);
+    boolean direct = command.route() == LineCommand.Route.DIRECT;
+    if (direct && stored != null && stored.lastRange().isRetriedBy(envelope)) {
+      IdRange last = new IdRange(stored.lastRange().first(), stored.lastRange().end(), rule.step());
+      if (command.countMin() <= last.count() && last.count() <= command.countWanted()) {
+        return reserved(command, key, stored, namespace, last);
+      }
+    }
+    if (direct && stored != null && stored.showsRangeOf(transition.position().term())) {
+      return HELD_BY_LEADER;
+    }
     refusal =
         isLateCommit(transition, namespace, command, purpose, stored)
             ? PeriodRules.invalid(rule, key.label(), command.period())
@@ -168,18 +188,24 @@ public final class LineRules {
               namespace.name(), longest, epoch, remaining, reservedCapacity, command.countMin()));
     }
     long count = Math.min(remaining, command.countWanted());
-    // There can be millions of series, so their lines have no history of ranges.
-    boolean hasRanges = key.namespaceNumber() == namespace.number();
-    if (hasRanges) {
-      RangeHistory.requireNothingFrom(transition.view(), key, first);
-    }
     IdRange range = new IdRange(first, first + count * rule.step(), rule.step());
     boolean sampled = isSampled(transition, rule);
+    // There can be millions of series, so their lines have no history of ranges.
+    boolean hasRanges = key.namespaceNumber() == namespace.number();
     // The first range of a line is always recorded, as evidence that the line was started.
-    int kept =
-        hasRanges && (purpose == Purpose.HOLDING || line.reservedTotal() == 0)
-            ? RangeHistory.record(transition, envelope, key, line, range, sampled)
-            : line.rangesKept();
+    boolean recorded = hasRanges && (purpose == Purpose.HOLDING || line.reservedTotal() == 0);
+    boolean inLine = sampled && transition.featureLevel() >= FeatureLevel.DIRECT_INCREMENTS;
+    boolean usesTable = hasRanges && !(inLine && line.lastRange().exists());
+    if (usesTable) {
+      RangeHistory.requireNothingFrom(transition.view(), key, first);
+    }
+    int kept = line.rangesKept();
+    if (recorded) {
+      kept =
+          inLine
+              ? RangeHistory.keepLatest(transition, key, kept, 0)
+              : RangeHistory.record(transition, envelope, key, line, range, sampled);
+    }
     LineRecord raised =
         new LineRecord(
             range.end(),
@@ -192,12 +218,25 @@ public final class LineRules {
             sampled
                 ? line.samples()
                     .after(transition.replicatedTimeMillis(), line.reservedTotal() + count)
-                : line.samples());
+                : line.samples(),
+            recorded && inLine
+                ? LastRange.of(transition, envelope, command.route(), range)
+                : line.lastRange(),
+            line.summary());
     raiseMark(transition, key, line, raised, namespace);
     NamespaceRules.markReserved(transition, namespace);
-    if (hasRanges) {
+    if (usesTable) {
       PeriodRules.shrinkClosedBefore(transition, key, rule);
     }
+    return reserved(command, key, line, namespace, range);
+  }
+
+  private static Outcome reserved(
+      LineCommand.ReserveRange command,
+      LineKey key,
+      LineRecord line,
+      NamespaceRecord namespace,
+      IdRange range) {
     return new LineOutcome.RangeReserved(
         key.namespaceNumber(),
         command.label(),
@@ -302,11 +341,11 @@ public final class LineRules {
 
   static @Nullable LineRecord stored(View view, LineKey key, NamespaceRecord namespace) {
     LineRecord line = view.table(LineRecord.TABLE).get(key);
+    SequenceRule rule = namespace.rule().sequence();
     boolean begun =
         namespace.pastUse().reserved()
             && key.label().equals(PeriodLabel.NONE)
-            && !hasPeriods(namespace)
-            && !Lines.areBySeries(namespace);
+            && (rule == null || rule.hasSingleLine());
     if (line == null && (begun || RangeHistory.isKept(view, key))) {
       throw new BrokenInvariantException(
           "%s has issued values, but its high-water mark is missing".formatted(key));
@@ -317,11 +356,6 @@ public final class LineRules {
   private static boolean isSampled(Transition transition, SequenceRule rule) {
     return rule.mode() == SequenceMode.MONOTONIC
         && transition.featureLevel() >= FeatureLevel.SAMPLED_LINES;
-  }
-
-  private static boolean hasPeriods(NamespaceRecord namespace) {
-    SequenceRule rule = namespace.rule().sequence();
-    return rule != null && rule.resets();
   }
 
   /** Returns the stored line or a new one, or null if there is no room for a new one. */
@@ -360,6 +394,12 @@ public final class LineRules {
   }
 
   public static Rejected wrongKind(NamespaceRecord namespace) {
+    if (namespace.rule().kind() == Kind.TIMESTAMP) {
+      return Rejected.of(
+          RejectionReason.WRONG_KIND,
+          "namespace %s is of kind timestamp, which only time moves forward; to choose the next number, use a sequence in mode monotonic"
+              .formatted(namespace.name()));
+    }
     return Rejected.of(
         RejectionReason.WRONG_KIND,
         "namespace %s is of kind %s and has no number line"

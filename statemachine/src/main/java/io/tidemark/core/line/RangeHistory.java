@@ -16,7 +16,9 @@ import java.util.Map;
 /** The recent history of a line: its latest ranges, their holders, and how far they were used. */
 public final class RangeHistory {
 
-  /** How many of a line's latest ranges are kept. A {@code monotonic} line keeps one. */
+  /**
+   * How many of a line's latest ranges are kept. A {@code monotonic} line has a {@link LastRange}.
+   */
   public static final int RANGES_KEPT_MAX = 256;
 
   private RangeHistory() {}
@@ -36,12 +38,7 @@ public final class RangeHistory {
     int kept = line.rangesKept();
     // When the state is nearly full, a line's history doesn't grow.
     boolean full = kept >= RANGES_KEPT_MAX || (kept > 0 && transition.isNearlyFull());
-    int keptBefore = alone ? 0 : full ? kept - 1 : kept;
-    for (; kept > keptBefore; kept--) {
-      Map.Entry<RangeKey, RangeRecord> oldest =
-          firstRange(transition.view().table(RangeRecord.TABLE), key);
-      transition.delete(RangeRecord.TABLE, oldest.getKey(), oldest.getValue());
-    }
+    kept = keepLatest(transition, key, kept, alone ? 0 : full ? kept - 1 : kept);
     transition.put(
         RangeRecord.TABLE,
         new RangeKey(key, range.first()),
@@ -51,6 +48,16 @@ public final class RangeHistory {
             transition.replicatedTimeMillis(),
             RangeRecord.OPEN));
     return kept + 1;
+  }
+
+  /** Deletes the oldest of a line's ranges, and returns how many are left. */
+  static int keepLatest(Transition transition, LineKey key, int kept, int latest) {
+    for (int left = kept; left > latest; left--) {
+      Map.Entry<RangeKey, RangeRecord> oldest =
+          firstRange(transition.view().table(RangeRecord.TABLE), key);
+      transition.delete(RangeRecord.TABLE, oldest.getKey(), oldest.getValue());
+    }
+    return latest;
   }
 
   public static Outcome seal(

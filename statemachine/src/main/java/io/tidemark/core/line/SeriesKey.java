@@ -15,7 +15,11 @@ public record SeriesKey(TenantId tenant, long namespaceNumber, RequestHash serie
           .thenComparing(SeriesKey::series);
 
   public static SeriesKey of(TenantId tenant, long namespaceNumber, String series) {
-    return new SeriesKey(tenant, namespaceNumber, RequestHash.of(List.of(series)));
+    return new SeriesKey(tenant, namespaceNumber, hashOf(series));
+  }
+
+  public static RequestHash hashOf(String series) {
+    return RequestHash.of(List.of(series));
   }
 
   @Override

@@ -50,7 +50,10 @@ public final class SkipRules {
         NamespaceRules.live(transition, envelope.tenant(), command.namespace());
     Rejected outdated =
         NamespaceRules.outdated(namespace, command.namespace(), command.generation());
-    if (outdated != null) {
+    // The leader keeps its range over a change of text, so its skip stands and needs its record.
+    boolean stands =
+        command.byLeader() != null && namespace != null && namespace.issuesAs(command.generation());
+    if (outdated != null && !stands) {
       return outdated;
     }
     if (!command.cause().isSkip()
@@ -102,7 +105,13 @@ public final class SkipRules {
     }
     long from = line.highWaterMark();
     long to = rule.alignUp(command.to());
-    if (isRepeated(envelope, command, rule, line)) {
+    LineCommand.LeaderSkip byLeader = command.byLeader();
+    if (byLeader != null) {
+      return recordSkip(transition, envelope, namespace, command, byLeader, key, line);
+    }
+    // The leader may not have issued the values below the mark, and only it can skip them.
+    boolean inRange = to <= from && line.showsRangeOf(transition.position().term());
+    if (isRepeated(envelope, command, rule, line) && (!inRange || isRetry(envelope, line))) {
       if (stored == null && transition.featureLevel() >= FeatureLevel.CONSISTENT_RULES) {
         // Only the rule's start covers the skipped values, so it must not change any more.
         LineRules.begin(transition, key, line, namespace);
@@ -110,7 +119,11 @@ public final class SkipRules {
       }
       return new LineOutcome.HighWaterMarkRaised(from, from);
     }
-    if (to <= from) {
+    boolean full =
+        transition.featureLevel() >= FeatureLevel.LIMITED_SET_GAPS
+            && command.isRedisSet()
+            && GapLimit.hasTooManyGaps(transition);
+    if (to <= from && !(inRange && full)) {
       return Rejected.of(
           RejectionReason.MARK_NOT_RAISED,
           command.cause() == GapRecord.Cause.RAISED
@@ -120,9 +133,7 @@ public final class SkipRules {
                   .formatted(namespace.name(), from, to));
     }
     // Applications may send SET in a loop. An operator must always be able to move a mark.
-    if (transition.featureLevel() >= FeatureLevel.LIMITED_SET_GAPS
-        && command.isRedisSet()
-        && GapLimit.hasTooManyGaps(transition)) {
+    if (full) {
       return Rejected.of(
           RejectionReason.LIMIT_REACHED,
           "the cluster has reached its limit of gap records; raise %s to %d with tidemark namespace raise, or else %s"
@@ -138,33 +149,70 @@ public final class SkipRules {
               .formatted(command.to(), left, reservedCapacity));
     }
     LineRules.passOver(
-        transition,
-        key,
-        from,
-        new GapRecord(
-            to,
-            command.cause(),
-            command.reason(),
-            transition.replicatedTimeMillis(),
-            envelope.principal(),
-            "",
-            new DocumentDetails(series, "", namespace.templateVersion())));
-    LineRules.raiseMark(
-        transition,
-        key,
-        line,
-        new LineRecord(
-            to,
-            line.reservedTotal(),
-            line.rangesKept(),
-            envelope.nonce(),
-            envelope.incarnation(),
-            line.period(),
-            line.lastDay(),
-            line.samples()),
-        namespace);
+        transition, key, from, gap(transition, envelope, namespace, command, series, to));
+    LineRules.raiseMark(transition, key, line, line.raisedBy(envelope, to), namespace);
     NamespaceRules.markReserved(transition, namespace);
     return new LineOutcome.HighWaterMarkRaised(from, to);
+  }
+
+  /** Records the values that the leader has skipped. The mark stays, and so does its range. */
+  private static Outcome recordSkip(
+      Transition transition,
+      Envelope envelope,
+      NamespaceRecord namespace,
+      LineCommand.SkipValues command,
+      LineCommand.LeaderSkip skip,
+      LineKey key,
+      LineRecord line) {
+    SequenceRule rule = namespace.sequenceAt(namespace.templateVersion());
+    long from = skip.from();
+    long to = rule.alignUp(command.to());
+    if (from < rule.start()
+        || from >= to
+        || from != rule.alignUp(from)
+        || to > line.highWaterMark()
+        || !line.lastRange().exists()) {
+      return notHeld(from, to);
+    }
+    if (transition.view().table(GapRecord.TABLE).get(new RangeKey(key, from)) != null) {
+      return new LineOutcome.HighWaterMarkRaised(from, to); // A retry.
+    }
+    if (skip.term() != transition.position().term()) {
+      return Rejected.of(
+          RejectionReason.MARK_NOT_RAISED,
+          "the leader has changed meanwhile, so %s continues at %d or above"
+              .formatted(namespace.name(), line.highWaterMark()));
+    }
+    if (SkippedSpans.overlaps(transition.view(), key, from, to)) {
+      return notHeld(from, to);
+    }
+    LineRules.passOver(
+        transition, key, from, gap(transition, envelope, namespace, command, "", to));
+    long total = line.reservedTotal() - (to - from) / rule.step();
+    transition.put(LineRecord.TABLE, key, line.withMark(line.highWaterMark(), total));
+    return new LineOutcome.HighWaterMarkRaised(from, to);
+  }
+
+  private static Rejected notHeld(long from, long to) {
+    return Rejected.of(
+        RejectionReason.BAD_COMMAND, "the leader can't have skipped %d to %d".formatted(from, to));
+  }
+
+  private static GapRecord gap(
+      Transition transition,
+      Envelope envelope,
+      NamespaceRecord namespace,
+      LineCommand.SkipValues command,
+      String series,
+      long end) {
+    return new GapRecord(
+        end,
+        command.cause(),
+        command.reason(),
+        transition.replicatedTimeMillis(),
+        envelope.principal(),
+        "",
+        new DocumentDetails(series, "", namespace.templateVersion()));
   }
 
   /** Returns whether the command has already had its effect. */
@@ -172,12 +220,15 @@ public final class SkipRules {
       Envelope envelope, LineCommand.SkipValues command, SequenceRule rule, LineRecord line) {
     long from = line.highWaterMark();
     long to = rule.alignUp(Math.clamp(command.to(), 0, SequenceRule.VALUE_MAX));
-    boolean isRetry =
-        line.raiseNonce() == envelope.nonce()
-            && line.raiseIncarnation().equals(envelope.incarnation());
+    boolean isRetry = isRetry(envelope, line);
     return command.cause() == GapRecord.Cause.RAISED
         ? isRetry
         : to == from || (isRetry && to < from);
+  }
+
+  private static boolean isRetry(Envelope envelope, LineRecord line) {
+    return line.raiseNonce() == envelope.nonce()
+        && line.raiseIncarnation().equals(envelope.incarnation());
   }
 
   /** Returns a rejection if the period isn't open or the line has no such mark, or null. */

@@ -45,6 +45,20 @@ public final class SkippedSpans {
         .orElse(null);
   }
 
+  /** Returns whether a gap has any of the values from {@code first} to the exclusive end. */
+  static boolean overlaps(View view, LineKey line, long first, long end) {
+    boolean[] found = new boolean[1];
+    view.table(GapRecord.TABLE)
+        .scanGroup(
+            new RangeKey(line, first),
+            key -> key.line().equals(line) && key.first() < end,
+            (_, _) -> {
+              found[0] = true;
+              return false;
+            });
+    return found[0] || containing(view, line, first) != null;
+  }
+
   /**
    * Gives skipped values a reason. They keep their cause, so they can still be imported. Returns a
    * rejection, or null.

@@ -44,7 +44,7 @@ public record UseSamples(Sample older, Sample newer, long latestMillis) {
     if (afterMillis >= to.millis()) {
       return 0;
     }
-    long values = to.total() - from.total();
+    long values = Math.max(0, to.total() - from.total()); // The leader may have skipped some since.
     return afterMillis <= from.millis()
         ? values
         : Math.round((double) values * (to.millis() - afterMillis) / (to.millis() - from.millis()));

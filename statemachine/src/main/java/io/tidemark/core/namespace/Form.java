@@ -32,7 +32,7 @@ public sealed interface Form {
       case TYPEID -> new Prefixed("");
       case SNOWFLAKE -> new LaidOut(SnowflakeRule.of(SnowflakeLayout.DEFAULT));
       case SNOWFLAKE53 -> new LaidOut(SnowflakeRule.of(SnowflakeLayout.DEFAULT_53));
-      case ULID, SEQUENCE, KSUID, NANOID, OBJECTID -> new Fixed();
+      case ULID, SEQUENCE, KSUID, NANOID, OBJECTID, TIMESTAMP -> new Fixed();
     };
   }
 

@@ -8,6 +8,12 @@ import io.tidemark.core.value.Sha256;
 import io.tidemark.core.value.TenantId;
 import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
+import java.util.List;
+import java.util.function.IntPredicate;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -16,7 +22,9 @@ import org.jspecify.annotations.Nullable;
  *
  * <ol>
  *   <li>The first spelling gets the folded name, and every other one its own name with a hash.
- *   <li>The name with the hash wins whenever it exists, whichever was created first.
+ *   <li>The name with the hash wins whenever it exists, whichever was created first. So it can't be
+ *       {@linkplain #displacedBy created} for a key that has the folded name. Where it was all the
+ *       same, the two are {@linkplain #rivals rivals}.
  *   <li>A namespace that was created without a spelling serves all the other spellings.
  *   <li>Once a spelling has a namespace it keeps it, even deleted. Another would start again at 1.
  * </ol>
@@ -26,7 +34,14 @@ public record KeySpelling(String text) {
   /** How much of a name can precede the hash. */
   public static final int STEM_LENGTH_MAX = 46;
 
+  /** Begins the description of a key whose name doesn't show it. */
+  public static final String DESCRIPTION_PREFIX = "Redis key ";
+
   private static final int HASH_BYTES = 8;
+  private static final Pattern HASHED_NAME = Pattern.compile("(.+)-[0-9a-f]{16}");
+
+  /** Limits a search through a name's spellings to 1,024 hashes. */
+  private static final int VARIED_CHARACTERS_MAX = 10;
 
   public KeySpelling {
     if (!isValid(text)) {
@@ -77,8 +92,7 @@ public record KeySpelling(String text) {
   /** Finds the key's namespace. */
   public Home home(View view, TenantId tenant) {
     NamespaceName folded = folded();
-    NamespaceName hashed =
-        text.length() > STEM_LENGTH_MAX ? null : hashedName(folded.value(), text);
+    NamespaceName hashed = hashed();
     NamespaceRecord own = hashed == null ? null : find(view, tenant, hashed);
     if (own != null) {
       return new Stored(own.name());
@@ -103,6 +117,96 @@ public record KeySpelling(String text) {
             conflict
                 + ", and would start at 1; use that spelling, or if they are different counters, an"
                 + " operator can run: tidemark cluster limits set --second-spellings");
+  }
+
+  /**
+   * Returns the namespaces with the folded and the hashed name if the key may have counted in both,
+   * or else none. That is so if the hashed name was taken later, and not for this key.
+   */
+  public List<NamespaceRecord> rivals(View view, TenantId tenant) {
+    NamespaceName hashed = hashed();
+    NamespaceRecord own = hashed == null ? null : find(view, tenant, hashed);
+    NamespaceRecord first = own == null ? null : find(view, tenant, folded());
+    if (own == null || first == null || !isServedBy(first) || first.number() > own.number()) {
+      return List.of();
+    }
+    boolean intruded =
+        first.pastUse().spelling().equals(text) || !isServedBy(own) || own.pastUse().createdLate();
+    return intruded ? List.of(first, own) : List.of();
+  }
+
+  /** Returns the namespace that a key would leave if this name were created, or null. */
+  static @Nullable NamespaceName displacedBy(View view, TenantId tenant, NamespaceName created) {
+    NamespaceRecord first = stemOf(view, tenant, created);
+    return first != null && keysOf(first).anyMatch(key -> created.equals(key.hashed()))
+        ? first.name()
+        : null;
+  }
+
+  /**
+   * Returns whether a new name could be the hashed name of a key whose spelling isn't stored. The
+   * core can't try all spellings, but the key finds its {@link #rivals} when it comes.
+   */
+  static boolean isLate(View view, TenantId tenant, NamespaceName created) {
+    NamespaceRecord first = stemOf(view, tenant, created);
+    return first != null && hasUnknownKeys(first);
+  }
+
+  /** Returns the namespace whose name precedes what looks like a hash, or null. */
+  private static @Nullable NamespaceRecord stemOf(View view, TenantId tenant, NamespaceName name) {
+    Matcher parts = HASHED_NAME.matcher(name.value());
+    return parts.matches() ? find(view, tenant, new NamespaceName(parts.group(1))) : null;
+  }
+
+  /**
+   * A namespace without a spelling has no keys before its first use, so that it and its second
+   * spellings can be recreated in any order.
+   */
+  private static boolean hasUnknownKeys(NamespaceRecord namespace) {
+    return namespace.pastUse().spelling().isEmpty()
+        && namespace.pastUse().reserved()
+        && namespace.rule().kind() == Kind.SEQUENCE;
+  }
+
+  /** Returns the key that counts in a namespace, or the likeliest ones. */
+  private static Stream<KeySpelling> keysOf(NamespaceRecord namespace) {
+    String spelling = namespace.pastUse().spelling();
+    if (!spelling.isEmpty()) {
+      return Stream.of(new KeySpelling(spelling));
+    }
+    return hasUnknownKeys(namespace) ? spellingsOf(namespace.name().value()) : Stream.empty();
+  }
+
+  /** Varies the dots first, then the letters that begin a word, and then the other letters. */
+  private static Stream<KeySpelling> spellingsOf(String name) {
+    int[] varied =
+        Stream.<IntPredicate>of(
+                i -> name.charAt(i) == '.',
+                i -> isLetter(name, i) && !isLetter(name, i - 1),
+                i -> isLetter(name, i))
+            .flatMapToInt(kind -> IntStream.range(0, name.length()).filter(kind))
+            .distinct()
+            .limit(VARIED_CHARACTERS_MAX)
+            .toArray();
+    return IntStream.range(0, 1 << varied.length)
+        .mapToObj(choice -> {
+          char[] text = name.toCharArray();
+          for (int bit = 0; bit < varied.length; bit++) {
+            if ((choice & (1 << bit)) != 0) {
+              char plain = text[varied[bit]];
+              text[varied[bit]] = plain == '.' ? ':' : Character.toUpperCase(plain);
+            }
+          }
+          return new KeySpelling(new String(text));
+        });
+  }
+
+  private static boolean isLetter(String name, int index) {
+    return index >= 0 && Character.isLetter(name.charAt(index));
+  }
+
+  private @Nullable NamespaceName hashed() {
+    return text.length() > STEM_LENGTH_MAX ? null : hashedName(fold(text), text);
   }
 
   private boolean isServedBy(NamespaceRecord namespace) {

@@ -21,13 +21,15 @@ public enum Kind {
   /** 21 random symbols; unique only with high probability. */
   NANOID,
   /** The ObjectID of BSON; unique by incarnation, second and counter. */
-  OBJECTID;
+  OBJECTID,
+  /** The time and a counter in 63 bits; unique and ordered by the ranges of one line. */
+  TIMESTAMP;
 
   /**
-   * Returns whether this kind can be issued without a namespace. Sequences need one for their
-   * number line, and TypeIDs for their prefix.
+   * Returns whether this kind can be issued without a namespace. Sequences and timestamps need one
+   * for their number line, and TypeIDs for their prefix.
    */
   public boolean isBuiltIn() {
-    return this != SEQUENCE && this != TYPEID;
+    return this != SEQUENCE && this != TYPEID && this != TIMESTAMP;
   }
 }

@@ -3,6 +3,7 @@ package io.tidemark.core.namespace;
 import io.tidemark.core.command.Command;
 import io.tidemark.core.value.FeatureLevel;
 import io.tidemark.core.value.NamespaceName;
+import io.tidemark.core.value.Precondition;
 
 /** Commands that create, change and delete namespaces, decided by {@link NamespaceRules}. */
 public sealed interface NamespaceCommand extends Command {

@@ -19,6 +19,7 @@ import java.util.function.BiPredicate;
  *     every change
  * @param deleted whether this is a tombstone
  * @param changedMillis the replicated time of the last change
+ * @param cosmeticChanges how many of the latest generations changed only its description or labels
  */
 public record NamespaceRecord(
     TenantId tenant,
@@ -30,7 +31,8 @@ public record NamespaceRecord(
     boolean deleted,
     ProposalId lastChange,
     long changedMillis,
-    FormerRetention formerRetention) {
+    FormerRetention formerRetention,
+    long cosmeticChanges) {
 
   /**
    * What is known of the IDs that a namespace has issued. It outlasts a deletion.
@@ -43,13 +45,16 @@ public record NamespaceRecord(
    * @param formerTemplates the templates that printed its older IDs, oldest first
    * @param spelling the only {@linkplain KeySpelling Redis key} that it serves; empty for every key
    *     that has its name
+   * @param createdLate whether its name {@linkplain KeySpelling#isLate may be the hashed name} of a
+   *     key that was already counting elsewhere
    */
   public record PastUse(
       boolean reserved,
       long closedMillis,
       boolean neverIssued,
       List<String> formerTemplates,
-      String spelling) {
+      String spelling,
+      boolean createdLate) {
 
     public static final PastUse NONE = new PastUse(false, 0, false, List.of());
 
@@ -60,7 +65,7 @@ public record NamespaceRecord(
     /** Creates a record without a spelling. */
     public PastUse(
         boolean reserved, long closedMillis, boolean neverIssued, List<String> formerTemplates) {
-      this(reserved, closedMillis, neverIssued, formerTemplates, "");
+      this(reserved, closedMillis, neverIssued, formerTemplates, "", false);
     }
   }
 
@@ -88,7 +93,8 @@ public record NamespaceRecord(
         deleted,
         lastChange,
         changedMillis,
-        FormerRetention.NONE);
+        FormerRetention.NONE,
+        0);
   }
 
   /** Returns a namespace that no command has created. */
@@ -104,6 +110,11 @@ public record NamespaceRecord(
    */
   public boolean isFrozen() {
     return pastUse.reserved() || rule.kind() != Kind.SEQUENCE;
+  }
+
+  /** Returns whether it issues the same IDs as in an earlier generation, or is at that one. */
+  public boolean issuesAs(long earlier) {
+    return earlier <= generation && earlier >= generation - cosmeticChanges;
   }
 
   /** Returns whether it is as it was created, so that {@link #changedMillis} is that time. */
@@ -189,7 +200,12 @@ public record NamespaceRecord(
   private NamespaceRecord withReserved(boolean vouched) {
     PastUse used =
         new PastUse(
-            true, pastUse.closedMillis(), vouched, pastUse.formerTemplates(), pastUse.spelling());
+            true,
+            pastUse.closedMillis(),
+            vouched,
+            pastUse.formerTemplates(),
+            pastUse.spelling(),
+            pastUse.createdLate());
     return new NamespaceRecord(
         tenant,
         name,
@@ -200,7 +216,8 @@ public record NamespaceRecord(
         deleted,
         lastChange,
         changedMillis,
-        formerRetention);
+        formerRetention,
+        cosmeticChanges);
   }
 
   /** Visits a tenant's namespaces, deleted ones included, until the visitor returns false. */

@@ -4,6 +4,7 @@ import io.tidemark.core.value.FeatureLevel;
 import io.tidemark.core.value.FieldFault;
 import io.tidemark.layout.KsuidLayout;
 import io.tidemark.layout.ObjectIdLayout;
+import io.tidemark.layout.TimestampLayout;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -105,6 +106,13 @@ public record NamespaceRule(
     return new NamespaceRule(kind, sequence, other, labels, form, retentionMillis, closing);
   }
 
+  /** Returns whether two rules differ at most in their descriptions and labels. */
+  boolean equalsExceptText(NamespaceRule other) {
+    return other.equals(
+        new NamespaceRule(
+            kind, sequence, other.description, other.labels, form, retentionMillis, closing));
+  }
+
   /** Returns a copy with another retention. */
   public NamespaceRule withRetention(long millis) {
     return new NamespaceRule(kind, sequence, description, labels, form, millis, closing);
@@ -178,6 +186,7 @@ public record NamespaceRule(
           switch (kind) {
             case KSUID -> OptionalLong.of(KsuidLayout.END_MILLIS);
             case OBJECTID -> OptionalLong.of(ObjectIdLayout.END_MILLIS);
+            case TIMESTAMP -> OptionalLong.of(TimestampLayout.END_MILLIS);
             default -> OptionalLong.empty();
           };
     };
@@ -187,6 +196,9 @@ public record NamespaceRule(
    * Returns the lowest feature level that supports this rule. Older versions could not decode it.
    */
   public int featureLevel() {
+    if (kind == Kind.TIMESTAMP) {
+      return FeatureLevel.TIMESTAMPS;
+    }
     if (!closing.equals(Closing.NONE)) {
       return Math.max(FeatureLevel.CLOSED_BOOKS, withClosing(Closing.NONE).featureLevel());
     }
@@ -197,7 +209,7 @@ public record NamespaceRule(
     return switch (kind) {
       case UUID7, UUID4, ULID, SNOWFLAKE -> form.equals(Form.standardOf(kind)) ? 1 : levelOfForm();
       case SEQUENCE -> sequence == null ? 1 : sequence.featureLevel();
-      case SNOWFLAKE53, TYPEID, KSUID, NANOID, OBJECTID -> levelOfForm();
+      case SNOWFLAKE53, TYPEID, KSUID, NANOID, OBJECTID, TIMESTAMP -> levelOfForm();
     };
   }
 
@@ -246,7 +258,7 @@ public record NamespaceRule(
     if (mine.numbering().earlyMillis() != theirs.numbering().earlyMillis()) {
       changed.add("early");
     }
-    if (mine.numbering().sharedCounter() != theirs.numbering().sharedCounter()) {
+    if (mine.numbering().seriesCounter() != theirs.numbering().seriesCounter()) {
       changed.add("series_counter");
     }
     return List.copyOf(changed);

@@ -13,6 +13,7 @@ import io.tidemark.core.value.FeatureLevel;
 import io.tidemark.core.value.FieldFault;
 import io.tidemark.core.value.NamespaceKey;
 import io.tidemark.core.value.NamespaceName;
+import io.tidemark.core.value.Precondition;
 import io.tidemark.core.value.TenantId;
 import io.tidemark.period.Period;
 import java.util.ArrayList;
@@ -90,6 +91,11 @@ public final class NamespaceRules {
     if (unmet != null) {
       return unmet;
     }
+    Rejected taken =
+        stored == null ? takenName(transition, envelope.tenant(), command.namespace()) : null;
+    if (taken != null) {
+      return taken;
+    }
     long reservedCapacity =
         stored == null ? 0 : ReservedCapacityRecord.count(transition.view(), stored.key());
     List<String> formerTemplates = stored == null ? List.of() : stored.pastUse().formerTemplates();
@@ -139,7 +145,9 @@ public final class NamespaceRules {
             ? FormerRetention.NONE
             : FormerRetention.after(
                 transition, stored, command, () -> contents.hasDocuments(stored));
-    boolean known = stored != null && stored.pastUse().neverIssued();
+    // A restore takes such a namespace for a used one, whose line must not be missing.
+    boolean known =
+        stored != null && stored.pastUse().neverIssued() && rule.kind() != Kind.TIMESTAMP;
     boolean declaredNeverIssued =
         command.neverIssued() && sequence != null && transition.cluster().floor().exact();
     if (declaredNeverIssued && !known && stored != null && stored.pastUse().reserved()) {
@@ -173,6 +181,19 @@ public final class NamespaceRules {
         stored == null
             ? 0
             : closedMillis(stored, stored.isUnchanged(transition.view()), command.rule(), now);
+    boolean createdLate =
+        stored == null
+            ? transition.featureLevel() >= FeatureLevel.GUARDED_HASHED_NAMES
+                && KeySpelling.isLate(transition.view(), envelope.tenant(), command.namespace())
+            : stored.pastUse().createdLate();
+    long cosmeticChanges =
+        live != null
+                && live.rule().equalsExceptText(rule)
+                && (known || !declaredNeverIssued)
+                && formerTemplates.equals(live.pastUse().formerTemplates())
+                && transition.featureLevel() >= FeatureLevel.COSMETIC_CHANGES
+            ? live.cosmeticChanges() + 1
+            : 0;
     NamespaceRecord changed =
         new NamespaceRecord(
             envelope.tenant(),
@@ -187,11 +208,13 @@ public final class NamespaceRules {
                 closedMillis,
                 known || declaredNeverIssued,
                 formerTemplates,
-                stored == null ? command.spelling() : stored.pastUse().spelling()),
+                stored == null ? command.spelling() : stored.pastUse().spelling(),
+                createdLate),
             /* deleted= */ false,
             ProposalId.of(envelope),
             now,
-            formerRetention);
+            formerRetention,
+            cosmeticChanges);
     transition.put(NamespaceRecord.TABLE, changed.key(), changed);
     ClosedBooks.recordChange(transition, envelope, ClosedBooks.closingOf(stored), changed);
     return new NamespaceOutcome.NamespacePut(changed, live == null);
@@ -211,6 +234,21 @@ public final class NamespaceRules {
                   .formatted(command.spelling(), command.namespace()));
       case KeySpelling.Refused(String detail) -> unmet(detail);
     };
+  }
+
+  /** Returns a rejection if a new namespace would make a Redis key start again, or null. */
+  private static @Nullable Rejected takenName(
+      Transition transition, TenantId tenant, NamespaceName name) {
+    NamespaceName home =
+        transition.featureLevel() >= FeatureLevel.GUARDED_HASHED_NAMES
+            ? KeySpelling.displacedBy(transition.view(), tenant, name)
+            : null;
+    return home == null
+        ? null
+        : Rejected.of(
+            RejectionReason.RULE_INVALID,
+            "%s is the hashed name of a Redis key that counts in namespace %s, and would start again; choose another name"
+                .formatted(name, home));
   }
 
   /** Returns why open transactions couldn't commit under a new rule, or null. */
@@ -292,7 +330,8 @@ public final class NamespaceRules {
             /* deleted= */ true,
             ProposalId.of(envelope),
             transition.replicatedTimeMillis(),
-            live.formerRetention());
+            live.formerRetention(),
+            /* cosmeticChanges= */ 0);
     transition.put(NamespaceRecord.TABLE, tombstone.key(), tombstone);
     return new NamespaceOutcome.NamespaceDeleted(tombstone);
   }

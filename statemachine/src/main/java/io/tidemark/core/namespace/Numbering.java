@@ -11,18 +11,18 @@ import org.jspecify.annotations.Nullable;
  *
  * @param earlyMillis how long before it begins a period is open for requests that name it; frozen
  * @param chronological whether a date before that of the line's last document is refused
- * @param sharedCounter whether all series count on one line; frozen
+ * @param seriesCounter frozen
  * @param allowedSeries the only series that get new numbers; empty for any
  * @param maxLength the most characters that a new ID may have; 0 for no limit
  */
 public record Numbering(
     long earlyMillis,
     boolean chronological,
-    boolean sharedCounter,
+    SeriesCounter seriesCounter,
     List<String> allowedSeries,
     int maxLength) {
 
-  public static final Numbering DEFAULT = new Numbering(0, false, false);
+  public static final Numbering DEFAULT = new Numbering(0, false, SeriesCounter.SEPARATE);
 
   /** The maximum number of allowed series. */
   public static final int ALLOWED_SERIES_MAX = 200;
@@ -35,8 +35,13 @@ public record Numbering(
   }
 
   /** Creates options that allow any series and any length. */
-  public Numbering(long earlyMillis, boolean chronological, boolean sharedCounter) {
-    this(earlyMillis, chronological, sharedCounter, List.of(), 0);
+  public Numbering(long earlyMillis, boolean chronological, SeriesCounter seriesCounter) {
+    this(earlyMillis, chronological, seriesCounter, List.of(), 0);
+  }
+
+  /** Returns whether all series count on one line. */
+  public boolean sharedCounter() {
+    return seriesCounter == SeriesCounter.SHARED;
   }
 
   public boolean allows(String series) {
@@ -65,7 +70,10 @@ public record Numbering(
     if (rule.mode() == SequenceMode.RANGE && chronological) {
       faults.add(new FieldFault("chronological", "needs mode monotonic or gapless"));
     }
-    if (sharedCounter && !hasSeries) {
+    if (rule.hasUnprintedSeries()) {
+      faults.addAll(faultsOfUnprinted(rule));
+    }
+    if (sharedCounter() && !hasSeries) {
       faults.add(
           new FieldFault("series_counter", "is only for a template with {series}; leave it out"));
     }
@@ -77,6 +85,27 @@ public record Numbering(
       faults.add(
           new FieldFault(
               "max_length", "%d is not within 1..%d".formatted(maxLength, Template.ID_LENGTH_MAX)));
+    }
+    return faults;
+  }
+
+  private List<FieldFault> faultsOfUnprinted(SequenceRule rule) {
+    List<FieldFault> faults = new ArrayList<>();
+    if (rule.mode() != SequenceMode.MONOTONIC) {
+      faults.add(new FieldFault("mode", "must be monotonic for unprinted series; leave it out"));
+    }
+    String leaveOut = "is not for unprinted series, whose IDs are bare numbers; leave it out";
+    if (rule.template() != null) {
+      faults.add(new FieldFault("template", leaveOut));
+    }
+    if (rule.resets()) {
+      faults.add(new FieldFault("reset", leaveOut));
+    }
+    if (chronological) {
+      faults.add(new FieldFault("chronological", leaveOut));
+    }
+    if (maxLength != 0) {
+      faults.add(new FieldFault("max_length", leaveOut));
     }
     return faults;
   }

@@ -137,7 +137,7 @@ public record SequenceRule(
     return !resets() && !templateUses(Template::printsDocumentDate);
   }
 
-  /** Returns whether requests name a series. */
+  /** Returns whether the template prints a series. */
   public boolean hasSeries() {
     Template compiled = compiled();
     return compiled != null && compiled.hasSeries();
@@ -146,6 +146,16 @@ public record SequenceRule(
   /** Returns whether each series has its own number lines. */
   public boolean hasSeriesLines() {
     return !numbering.sharedCounter() && hasSeries();
+  }
+
+  /** Returns whether it counts in unprinted series, and so has no line. */
+  public boolean hasUnprintedSeries() {
+    return numbering.seriesCounter() == SeriesCounter.UNPRINTED;
+  }
+
+  /** Returns whether all its values are on one line. */
+  public boolean hasSingleLine() {
+    return !resets() && !hasSeriesLines() && !hasUnprintedSeries();
   }
 
   /** Returns whether IDs print more of their date than the period determines. */
@@ -166,6 +176,9 @@ public record SequenceRule(
 
   /** Returns the lowest feature level that supports this rule. */
   int featureLevel() {
+    if (hasUnprintedSeries()) {
+      return FeatureLevel.UNPRINTED_SERIES;
+    }
     if (templateUses(compiled -> compiled.usesBase(NumberBase.BASE27))) {
       return FeatureLevel.BASE27;
     }

@@ -6,6 +6,7 @@ import io.tidemark.core.line.LineKey;
 import io.tidemark.core.line.LineRecord;
 import io.tidemark.core.line.RangeKey;
 import io.tidemark.core.line.SeriesRecord;
+import io.tidemark.core.namespace.Kind;
 import io.tidemark.core.namespace.NamespaceRecord;
 import io.tidemark.core.namespace.RestoreHistory;
 import io.tidemark.core.namespace.SequenceRule;
@@ -55,6 +56,9 @@ record LineRestoration(Tables tables, RestoreHistory history, long recordedMilli
         if (namespace == null) {
           throw new BrokenInvariantException("%s is of no sequence".formatted(last));
         }
+        if (namespace.rule().kind() == Kind.TIMESTAMP) {
+          continue; // The epoch's floor covers it.
+        }
         LineRecord line = entry.getValue();
         SequenceRule rule = namespace.sequenceAt(namespace.templateVersion());
         long skipped = history.skippedBy(history.restores().getLast(), tables, namespace);
@@ -100,8 +104,7 @@ record LineRestoration(Tables tables, RestoreHistory history, long recordedMilli
   private boolean lacksItsOnlyLine(NamespaceRecord namespace) {
     SequenceRule rule = namespace.rule().sequence();
     return rule != null
-        && !rule.resets()
-        && !rule.hasSeriesLines()
+        && rule.hasSingleLine()
         && tables.table(LineRecord.TABLE).get(onlyLine(namespace)) == null;
   }
 
@@ -123,13 +126,13 @@ record LineRestoration(Tables tables, RestoreHistory history, long recordedMilli
     return new LineKey(namespace.tenant(), namespace.number(), PeriodLabel.NONE);
   }
 
-  /** Returns all sequences, including tombstones, by the numbers that their lines have. */
+  /** Returns the namespaces that can have lines, including tombstones, by those lines' numbers. */
   private Map<Long, NamespaceRecord> owners() {
     Map<Long, NamespaceRecord> owners = new HashMap<>();
     tables
         .table(NamespaceRecord.TABLE)
         .scanAll((_, namespace) -> {
-          if (namespace.rule().sequence() != null) {
+          if (namespace.rule().sequence() != null || namespace.rule().kind() == Kind.TIMESTAMP) {
             owners.put(namespace.number(), namespace);
           }
           return true;

@@ -24,6 +24,7 @@ public final class EntryIdempotencyRecords {
   /** The records that this entry added, in order. */
   private final Map<IdempotencyRecordKey, IdempotencyRecord> added = new LinkedHashMap<>();
 
+  private long addedSize;
   private long endMillis;
   private long deletionsMin;
 
@@ -35,7 +36,7 @@ public final class EntryIdempotencyRecords {
 
   /** Returns the number of records. */
   public long size() {
-    return sizeBefore + added.size();
+    return sizeBefore + addedSize;
   }
 
   /** Returns the number of records that a tenant had before this entry. */
@@ -70,16 +71,19 @@ public final class EntryIdempotencyRecords {
 
   /** Adds a record. Returns the one that this entry added earlier for the same key, or null. */
   @Nullable IdempotencyRecord put(IdempotencyRecordKey key, IdempotencyRecord record) {
-    return added.put(key, record);
+    IdempotencyRecord last = added.put(key, record);
+    addedSize += weightOf(record) - weightOf(last);
+    return last;
+  }
+
+  private static int weightOf(@Nullable IdempotencyRecord record) {
+    return record == null ? 0 : record.outcome().idempotencyRecords();
   }
 
   /** Undoes {@link #put}. */
   void restore(IdempotencyRecordKey key, @Nullable IdempotencyRecord last) {
-    if (last == null) {
-      added.remove(key);
-    } else {
-      added.put(key, last);
-    }
+    IdempotencyRecord undone = last == null ? added.remove(key) : added.put(key, last);
+    addedSize += weightOf(last) - weightOf(undone);
   }
 
   /** Finishes the entry: stores the added records and deletes expired ones. */

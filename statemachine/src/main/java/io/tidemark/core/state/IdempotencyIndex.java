@@ -117,7 +117,7 @@ public final class IdempotencyIndex {
     } else {
       first.put(OneRow.KEY, next.getFirst());
     }
-    return batch.items().size();
+    return batch.items().stream().mapToInt(item -> item.outcome().idempotencyRecords()).sum();
   }
 
   private IdempotencyBatch batch(long endMillis) {
@@ -130,7 +130,11 @@ public final class IdempotencyIndex {
 
   private void count(IdempotencyBatch batch, long sign) {
     Map<TenantId, Long> changes = new TreeMap<>();
-    batch.items().forEach(item -> changes.merge(item.key().tenant(), sign, Long::sum));
+    batch
+        .items()
+        .forEach(item ->
+            changes.merge(
+                item.key().tenant(), sign * item.outcome().idempotencyRecords(), Long::sum));
     changes.forEach((tenant, change) -> {
       long size = sizeOf(tenant) + change;
       if (size == 0) {

@@ -127,10 +127,13 @@ public final class PurgeRules {
   private static void advance(
       Transition transition, DeletedTenant deleted, TenantTable<?, ?> emptied) {
     TenantId tenant = deleted.last().name();
-    int next = TenantTable.PURGED.indexOf(emptied) + 1;
-    if (next < TenantTable.PURGED.size()) {
-      transition.put(QUEUE, tenant, TenantTable.PURGED.get(next).id().name());
-      return;
+    for (TenantTable<?, ?> next :
+        TenantTable.PURGED.subList(
+            TenantTable.PURGED.indexOf(emptied) + 1, TenantTable.PURGED.size())) {
+      if (next.id().featureLevel() <= transition.featureLevel()) {
+        transition.put(QUEUE, tenant, next.id().name());
+        return;
+      }
     }
     transition.delete(QUEUE, tenant);
     EventChain.add(

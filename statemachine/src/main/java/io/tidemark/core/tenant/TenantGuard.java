@@ -16,6 +16,7 @@ import io.tidemark.core.line.LineCommand;
 import io.tidemark.core.line.LineOutcome;
 import io.tidemark.core.namespace.NamespaceOutcome;
 import io.tidemark.core.register.RegisterOutcome;
+import io.tidemark.core.series.SeriesOutcome;
 import io.tidemark.core.state.Transition;
 import io.tidemark.core.transaction.TransactionCommand;
 import io.tidemark.core.transaction.TransactionOutcome;
@@ -62,7 +63,10 @@ public final class TenantGuard {
   private static boolean isNew(Transition transition, Envelope envelope, Outcome outcome) {
     Command command = envelope.command();
     return switch (outcome) {
-      case LineOutcome.RangeReserved _, IdempotentOutcome.IdsKept _, AccessOutcome.QuotaTaken _ ->
+      case LineOutcome.RangeReserved _,
+          SeriesOutcome.Taken _,
+          IdempotentOutcome.IdsKept _,
+          AccessOutcome.QuotaTaken _ ->
           true;
       case LineOutcome.HighWaterMarkRaised o ->
           transition.featureLevel() >= FeatureLevel.SUSPENDED_SETS
@@ -77,20 +81,23 @@ public final class TenantGuard {
       case TransactionOutcome.TransactionStored o ->
           !o.replayed() && command instanceof TransactionCommand.Reserve;
       case RegisterOutcome.Imported o -> o.imported() > 0;
+      case SeriesOutcome.Seeded _ -> transition.written() > 0;
       case LeaseOutcome.Leased o -> !o.renewed();
       case NamespaceOutcome.NamespacePut o -> o.created() && transition.written() > 0;
       case CompensationOutcome.DestinationPut o -> o.created();
       // Root may give it a key for its last export.
       case AccessOutcome.ApiKeyStored _ ->
-          command instanceof AccessCommand.CreateKey
+          unwrapped(command) instanceof AccessCommand.CreateKey
               && AccessRules.denied(transition, envelope, Permission.ROOT) != null;
       default -> false;
     };
   }
 
   private static boolean isRedisSet(Command command) {
-    return command instanceof IdempotentCommand.Execute execute
-        ? isRedisSet(execute.command())
-        : command instanceof LineCommand.SkipValues skip && skip.isRedisSet();
+    return unwrapped(command) instanceof LineCommand.SkipValues skip && skip.isRedisSet();
+  }
+
+  private static Command unwrapped(Command command) {
+    return command instanceof IdempotentCommand.Execute execute ? execute.command() : command;
   }
 }

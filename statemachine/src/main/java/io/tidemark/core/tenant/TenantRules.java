@@ -5,6 +5,7 @@ import io.tidemark.core.access.AccessCommand;
 import io.tidemark.core.access.AccessOutcome;
 import io.tidemark.core.access.AccessRules;
 import io.tidemark.core.access.DeletedTenant;
+import io.tidemark.core.access.Fingerprints;
 import io.tidemark.core.access.TenantLimits;
 import io.tidemark.core.access.TenantRecord;
 import io.tidemark.core.access.TokenIssuerName;
@@ -23,6 +24,7 @@ import io.tidemark.core.namespace.NamespaceRecord;
 import io.tidemark.core.state.Transition;
 import io.tidemark.core.value.FeatureLevel;
 import io.tidemark.core.value.NamespaceName;
+import io.tidemark.core.value.Precondition;
 import io.tidemark.core.value.TenantId;
 import org.jspecify.annotations.Nullable;
 
@@ -41,6 +43,10 @@ public final class TenantRules {
       return Rejected.of(RejectionReason.BAD_COMMAND, "a limit of the tenant is out of bounds");
     }
     TenantRecord stored = TenantRecord.of(transition.view(), command.tenant());
+    Rejected unmet = unmet(command.tenant(), command.precondition(), stored);
+    if (unmet != null) {
+      return unmet;
+    }
     TenantLimits limits = command.limits().keeping(command.kept(), stored);
     if (stored == null) {
       return create(transition, envelope, command.tenant(), limits);
@@ -155,6 +161,10 @@ public final class TenantRules {
     if (command.tenant().equals(TenantId.DEFAULT)) {
       return inUse("tenant default can't be deleted");
     }
+    Rejected unmet = unmet(command.tenant(), command.precondition(), stored);
+    if (unmet != null) {
+      return unmet;
+    }
     if (stored.keys() > 0) {
       return inUse(
           "tenant %s has %d keys; revoke them first".formatted(command.tenant(), stored.keys()));
@@ -233,6 +243,11 @@ public final class TenantRules {
           return found[0] == null;
         });
     return found[0];
+  }
+
+  private static @Nullable Rejected unmet(
+      TenantId name, Precondition precondition, @Nullable TenantRecord stored) {
+    return Fingerprints.unmet("tenant " + name, precondition, Fingerprints.of(stored));
   }
 
   private static Rejected noRoom() {

@@ -26,6 +26,7 @@ import io.tidemark.core.namespace.NamespaceRecord;
 import io.tidemark.core.namespace.ReservedCapacityRecord;
 import io.tidemark.core.namespace.ResumeRecord;
 import io.tidemark.core.namespace.UnusedSequences;
+import io.tidemark.core.series.UnprintedSeries;
 import io.tidemark.core.state.OneRow;
 import io.tidemark.core.state.TableId;
 import io.tidemark.core.state.Transition;
@@ -112,6 +113,7 @@ public record TenantTable<K extends Comparable<? super K>, V>(
           byValue(RangeRecord.TABLE),
           of(LineRecord.TABLE, TenantTable::firstLine, LineKey::tenant),
           bySeries(SeriesRecord.TABLE),
+          bySeries(UnprintedSeries.TABLE),
           NAMESPACES);
 
   /** What a purge empties, in order. Replicas decide by it, so a change needs a feature level. */

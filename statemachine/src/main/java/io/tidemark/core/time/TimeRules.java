@@ -56,6 +56,7 @@ public final class TimeRules {
           AccessCommand.BootstrapAccess _,
           AccessCommand.ResetRootKey _,
           AccessCommand.RevokeKey _,
+          AccessCommand.ConfirmSecret _,
           AccessCommand.NoteKeyUse _,
           LineCommand.SealRange _,
           WindowCommand.ReleaseWorker _,

@@ -267,23 +267,47 @@ public final class FeatureLevel {
   /** Enables refusing a token issuer that is known to admit strangers. */
   public static final int SHARED_AUDIENCE_CHECK = 13;
 
-  /** Enables issuing {@code monotonic} numbers from the leader's memory. */
-  public static final int LEADER_COUNTERS = 13;
-
   /** Enables keeping only the newest range of a {@code monotonic} line, and samples of its use. */
   public static final int SAMPLED_LINES = 13;
 
   /** Enables remembering a Redis key's exact spelling. */
   public static final int KEY_SPELLINGS = 13;
 
+  /** Enables preconditions on changes to tenants and token issuers. */
+  public static final int ACCESS_PRECONDITIONS = 14;
+
+  /** Enables refusing a new namespace that would take a Redis key from its counter. */
+  public static final int GUARDED_HASHED_NAMES = 14;
+
+  /** Enables counting a new key's IDs against the rate of the key that created it. */
+  public static final int SHARED_RATES = 14;
+
+  /** Enables keeping the old secret of a key that rotates itself, until the new one is used. */
+  public static final int CONFIRMED_SECRETS = 14;
+
+  /** Enables idempotency keys for creating and rotating API keys. */
+  public static final int IDEMPOTENT_KEY_CHANGES = 14;
+
+  /** Enables counters without range records, and reservations that respect the leader's range. */
+  public static final int DIRECT_INCREMENTS = 14;
+
+  /** Enables unprinted series. */
+  public static final int UNPRINTED_SERIES = 14;
+
+  /** Enables reserving by a rule whose description or labels have changed since. */
+  public static final int COSMETIC_CHANGES = 14;
+
+  /** Enables the kind {@code timestamp}. */
+  public static final int TIMESTAMPS = 14;
+
   /**
    * The lowest level at which a node serves: that of the previous release. Only the core must know
    * the levels below it, to replay old logs.
    */
-  public static final int SERVED_MIN = 12;
+  public static final int SERVED_MIN = 13;
 
   /** The highest level that this version supports. */
-  public static final int LATEST = 13;
+  public static final int LATEST = 14;
 
   private FeatureLevel() {}
 }

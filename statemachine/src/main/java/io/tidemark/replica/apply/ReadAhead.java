@@ -7,6 +7,7 @@ import io.tidemark.core.document.IdempotentCommand;
 import io.tidemark.core.encryption.WrappedKey;
 import io.tidemark.core.incarnation.IncarnationCommand;
 import io.tidemark.core.line.LineCommand;
+import io.tidemark.core.series.SeriesCommand;
 import io.tidemark.core.transaction.TransactionCommand;
 import io.tidemark.core.value.LogPosition;
 import io.tidemark.core.window.WindowCommand;
@@ -96,6 +97,8 @@ final class ReadAhead {
           IdempotentCommand.BindId _,
           IdempotentCommand.KeepIds _,
           LineCommand.ReserveRange _,
+          LineCommand.ReserveTimestamps _,
+          SeriesCommand.Take _,
           TransactionCommand.Reserve _,
           TransactionCommand.Commit _,
           WindowCommand.ExtendWindow _,

@@ -12,7 +12,9 @@ import java.util.List;
 import java.util.OptionalLong;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
+import org.apache.ratis.proto.RaftProtos.RaftConfigurationProto;
 import org.apache.ratis.server.RaftServerConfigKeys.Log.CorruptionPolicy;
 import org.apache.ratis.server.raftlog.LogProtoUtils;
 import org.apache.ratis.server.raftlog.RaftLog;
@@ -98,9 +100,30 @@ public final class RaftFiles {
 
   /** Like {@link #configuration}, for storage that Ratis has not opened. */
   public static StoredConfiguration configurationIn(Path current) throws IOException {
+    LogEntryProto entry = readConfiguration(current);
+    return entry == null ? StoredConfiguration.NONE : StoredConfiguration.of(entry);
+  }
+
+  /**
+   * Returns the voters of the stored configuration; of both halves, if it is joint. Ratis stores a
+   * configuration just before the replica applies it, so it is committed.
+   */
+  public static List<String> votersIn(Path current) throws IOException {
+    LogEntryProto entry = readConfiguration(current);
+    if (entry == null) {
+      return List.of();
+    }
+    RaftConfigurationProto stored = entry.getConfigurationEntry();
+    return Stream.concat(stored.getPeersList().stream(), stored.getOldPeersList().stream())
+        .map(peer -> peer.getId().toStringUtf8())
+        .distinct()
+        .toList();
+  }
+
+  private static @Nullable LogEntryProto readConfiguration(Path current) throws IOException {
     Path file = current.resolve(CONFIGURATION);
     if (!Files.exists(file)) {
-      return StoredConfiguration.NONE;
+      return null;
     }
     try (InputStream in = Files.newInputStream(file)) {
       LogEntryProto entry = LogEntryProto.parseFrom(in);
@@ -109,7 +132,7 @@ public final class RaftFiles {
       }
       // Fails where Ratis would, with various unchecked exceptions.
       var _ = LogProtoUtils.toRaftConfiguration(entry);
-      return StoredConfiguration.of(entry);
+      return entry;
     } catch (InvalidProtocolBufferException | RuntimeException e) {
       throw new IOException("%s is damaged: %s".formatted(file, e.getMessage()), e);
     }

@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
  * The point at which a leader admitted a joining node. The log before it may describe an earlier
  * member of the same name, whose votes and entries this node doesn't have (ADR 14).
  *
- * @param term a term by which the configuration was committed; 0 if unknown
+ * @param term a term by which the configuration was committed; 0 in an identity file that lacks it
  * @param index the log index of a committed configuration that doesn't contain the node
  */
 public record Admission(long term, long index) {

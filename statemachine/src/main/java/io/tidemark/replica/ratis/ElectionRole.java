@@ -60,6 +60,12 @@ public final class ElectionRole {
     return !before.isEmpty() && !contains(before, member);
   }
 
+  /** Returns whether the member is a voter only in the old half of a joint configuration. */
+  static boolean isBeingRemoved(RaftConfiguration configuration, RaftPeerId member) {
+    Collection<RaftPeer> before = configuration.getPreviousPeers();
+    return !before.isEmpty() && contains(before, member) && !isVoter(configuration, member);
+  }
+
   private static void runAs(RaftServer.Division division, RaftPeerRole wanted) throws IOException {
     if (division.getInfo().getCurrentRole() != wanted) {
       RatisInternals.call(RatisInternals.SET_ROLE, division, wanted, REASON);

@@ -54,13 +54,18 @@ public final class GuardedGrpc implements RpcType {
   @Override
   public RpcFactory newFactory(Parameters parameters) {
     RatisInternals.resolve();
+    SerialFilter.install();
     return new GrpcFactory(parameters) {
       @Override
       public GrpcServices newRaftServerRpc(RaftServer server) {
-        Member member = new Member(server, Admission.of(parameters));
+        Member member =
+            new Member(server, Admission.of(parameters), CommittedEntries.of(parameters));
         AcknowledgementGuard guard = newGuard(member);
         return PeerRoutes.wrap(
-            server, super.newRaftServerRpc(guard(server, guard)), guard, parameters);
+            server,
+            super.newRaftServerRpc(guard(server, guard, member.committed())),
+            guard,
+            parameters);
       }
 
       @Override
@@ -95,11 +100,12 @@ public final class GuardedGrpc implements RpcType {
 
   /** Returns a running server as its peers see it. For tests. */
   static RaftServer guard(RaftServer server) {
-    return guard(server, PeerRoutes.of(server).guard());
+    return guard(server, PeerRoutes.of(server).guard(), CommittedEntries.of(null));
   }
 
   /** Wraps the server so that requests from peers pass through the guards. */
-  private static RaftServer guard(RaftServer server, AcknowledgementGuard guard) {
+  private static RaftServer guard(
+      RaftServer server, AcknowledgementGuard guard, CommittedEntries committed) {
     SnapshotTransfer transfer = new SnapshotTransfer();
     return (RaftServer)
         Proxy.newProxyInstance(
@@ -113,7 +119,12 @@ public final class GuardedGrpc implements RpcType {
                   case "startLeaderElection" ->
                       takeOver(server, guard, (StartLeaderElectionRequestProto) arguments[0]);
                   case "installSnapshot" ->
-                      receive(server, guard, transfer, (InstallSnapshotRequestProto) arguments[0]);
+                      receive(
+                          server,
+                          guard,
+                          committed,
+                          transfer,
+                          (InstallSnapshotRequestProto) arguments[0]);
                   case "appendEntries" ->
                       throw new UnsupportedOperationException("entries come by appendEntriesAsync");
                   default -> invoke(method, server, arguments);
@@ -137,10 +148,13 @@ public final class GuardedGrpc implements RpcType {
   private static InstallSnapshotReplyProto receive(
       RaftServer server,
       AcknowledgementGuard guard,
+      CommittedEntries committed,
       SnapshotTransfer transfer,
       InstallSnapshotRequestProto request)
       throws IOException {
-    long term = division(server, request.getServerRequest()).getInfo().getCurrentTerm();
+    RaftServer.Division division = division(server, request.getServerRequest());
+    committed.require(division, request);
+    long term = division.getInfo().getCurrentTerm();
     return request.getLeaderTerm() < term
         ? notLeader(request, term)
         : transfer.take(request, () -> guard.install(() -> pass(server, request)));
@@ -204,17 +218,19 @@ public final class GuardedGrpc implements RpcType {
     return server.getDivision(ProtoUtils.toRaftGroupId(request.getRaftGroupId()));
   }
 
-  private record Member(RaftServer server, Admission admission, VoteRule votes)
+  private record Member(
+      RaftServer server, Admission admission, CommittedEntries committed, VoteRule votes)
       implements AcknowledgementGuard.Member {
 
-    Member(RaftServer server, Admission admission) {
-      this(server, admission, new VoteRule(admission));
+    Member(RaftServer server, Admission admission, CommittedEntries committed) {
+      this(server, admission, committed, new VoteRule(admission));
     }
 
     @Override
     public CompletableFuture<AppendEntriesReplyProto> append(AppendEntriesRequestProto request)
         throws IOException {
       RaftServer.Division division = division(server, request.getServerRequest());
+      committed.require(division, request);
       ListenerPromotion.prepare(division);
       if (request.getLeaderTerm() >= division.getInfo().getCurrentTerm()) {
         votes.heardFromLeader();

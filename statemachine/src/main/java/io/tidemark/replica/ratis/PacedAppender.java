@@ -10,6 +10,8 @@ import org.apache.ratis.grpc.server.GrpcLogAppender;
 import org.apache.ratis.grpc.server.GrpcServicesImpl;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
+import org.apache.ratis.protocol.RaftPeerId;
+import org.apache.ratis.server.RaftConfiguration;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.leader.FollowerInfo;
 import org.apache.ratis.server.leader.LeaderState;
@@ -35,6 +37,7 @@ import org.jspecify.annotations.Nullable;
  *   <li>It reconnects if entries stall while heartbeats continue; see {@link AppendStreams}.
  *   <li>Its heartbeats are frequent enough to keep the follower's clock reading recent.
  *   <li>It ends the staging of a member, so that a failed addition doesn't cut that member off.
+ *   <li>It holds entries back from a {@link LeavingVoter}.
  * </ol>
  */
 final class PacedAppender extends GrpcLogAppender {
@@ -45,6 +48,9 @@ final class PacedAppender extends GrpcLogAppender {
 
   /** How long a joining node may be down while the cluster is busy. It allows for a restart. */
   private static final long JOIN_SILENCE_MILLIS_MAX = TimeUnit.MINUTES.toMillis(1);
+
+  /** Nothing signals that a leaving voter may get more, so its appender polls. */
+  private static final long LEAVING_POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(5);
 
   private final SendingPace pace = new SendingPace(PAUSE_NANOS_MAX, System::nanoTime);
   private final AppendStreams streams = new AppendStreams(System::nanoTime);
@@ -60,7 +66,8 @@ final class PacedAppender extends GrpcLogAppender {
         @Override
         public boolean await(long time, TimeUnit unit) throws InterruptedException {
           reconnectIfStalled();
-          boolean woken = work.await(unit.toNanos(time));
+          long nanos = unit.toNanos(time);
+          boolean woken = work.await(isLeaving() ? Math.min(nanos, LEAVING_POLL_NANOS) : nanos);
           pace.awaitTurn(getRaftLog()::getLastCommittedIndex, PacedAppender.this::silentNanos);
           return woken;
         }
@@ -224,6 +231,26 @@ final class PacedAppender extends GrpcLogAppender {
         == null;
   }
 
+  private boolean isLeaving() {
+    return ElectionRole.isBeingRemoved(getServer().getRaftConf(), getFollowerId());
+  }
+
+  private long lastIndexToSend(RaftConfiguration configuration) {
+    return LeavingVoter.lastIndexFor(getFollowerId(), configuration, this::storedIndex);
+  }
+
+  private long storedIndex(RaftPeerId voter) {
+    return voter.equals(getServer().getId())
+        ? getRaftLog().getFlushIndex()
+        : leadership.matchIndex(voter);
+  }
+
+  @Override
+  public boolean hasAppendEntries() {
+    return super.hasAppendEntries()
+        && getFollower().getNextIndex() <= lastIndexToSend(getServer().getRaftConf());
+  }
+
   /** Ratis only knows the position of the newest snapshot, but an older one may have been sent. */
   @Override
   public @Nullable TermIndex getPrevious(long nextIndex) {
@@ -255,8 +282,27 @@ final class PacedAppender extends GrpcLogAppender {
     if (streams.pollResponsesLost()) {
       resendLastEntry();
     }
+    long nextIndex = getFollower().getNextIndex();
+    try {
+      return newRequest(callId, heartbeat);
+    } catch (IllegalStateException e) {
+      // Ratis reads the next index twice, and a late response can raise it in between (RATIS-2821).
+      if (getFollower().getNextIndex() == nextIndex) {
+        throw e;
+      }
+      return null;
+    }
+  }
+
+  private @Nullable AppendEntriesRequestProto newRequest(long callId, boolean heartbeat)
+      throws RaftLogIOException {
     if (!waiting && !isSilent() && !(heartbeat && isBlocked())) {
-      return super.newAppendEntriesRequest(callId, heartbeat);
+      AppendEntriesRequestProto request = super.newAppendEntriesRequest(callId, heartbeat);
+      RaftConfiguration configuration = getServer().getRaftConf();
+      return request == null
+          ? null
+          : LeavingVoter.limit(
+              request, lastIndexToSend(configuration), configuration.getLogEntryIndex());
     }
     return getHeartbeatWaitTimeMs() <= 0 ? super.newAppendEntriesRequest(callId, true) : null;
   }

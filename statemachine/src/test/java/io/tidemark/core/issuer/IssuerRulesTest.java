@@ -21,10 +21,10 @@ import io.tidemark.core.incarnation.IncarnationCommand;
 import io.tidemark.core.incarnation.IncarnationRecord;
 import io.tidemark.core.lease.LeaseCommand;
 import io.tidemark.core.limit.LimitCommand;
+import io.tidemark.core.line.LineCommand;
 import io.tidemark.core.line.LineOutcome;
 import io.tidemark.core.namespace.NamespaceCommand;
 import io.tidemark.core.namespace.NamespaceRecord;
-import io.tidemark.core.namespace.Precondition;
 import io.tidemark.core.namespace.SequenceRule;
 import io.tidemark.core.restore.Restoration;
 import io.tidemark.core.restore.Restoration.Cutoff;
@@ -34,8 +34,10 @@ import io.tidemark.core.state.TableId;
 import io.tidemark.core.value.ClusterSecret;
 import io.tidemark.core.value.FeatureLevel;
 import io.tidemark.core.value.IncarnationNumber;
+import io.tidemark.core.value.NamespaceName;
 import io.tidemark.core.value.NodeName;
 import io.tidemark.core.value.PeriodLabel;
+import io.tidemark.core.value.Precondition;
 import io.tidemark.core.value.TenantId;
 import io.tidemark.core.window.WindowOutcome;
 import io.tidemark.core.window.WindowOwner;
@@ -224,6 +226,8 @@ class IssuerRulesTest {
             TestCommands.putNamespace(orders.name(), orders.rule(), Precondition.none()),
             new NamespaceCommand.DeleteNamespace(orders.name(), Precondition.none()),
             TestCommands.raiseHighWaterMark(orders.name(), PeriodLabel.NONE, 1_000),
+            TestCommands.createCounter(new NamespaceName("visits"), 1),
+            TestCommands.increment(orders.name(), orders.generation(), 1, LineCommand.Route.LEADER),
             new LeaseCommand.Acquire(orders.name(), "holder", 10_000),
             new LimitCommand.SetLimits(1_000, 1_000, 1_000),
             TestCommands.registerIncarnation("p"),
@@ -231,6 +235,13 @@ class IssuerRulesTest {
             new IncarnationCommand.FinishUpgrade(FeatureLevel.LATEST))) {
       assertRefused(RejectionReason.NOT_ALLOWED, issuer, command);
     }
+  }
+
+  @Test
+  void anIssuerMayIncrementDirectly() {
+    Command increment =
+        TestCommands.increment(orders.name(), orders.generation(), 1, LineCommand.Route.DIRECT);
+    assertEquals(1, start("i").granted(LineOutcome.RangeReserved.class, increment).range().first());
   }
 
   @Test

@@ -19,12 +19,9 @@ import io.tidemark.core.command.Envelope;
 import io.tidemark.core.command.Outcome;
 import io.tidemark.core.command.RejectionReason;
 import io.tidemark.core.command.Reply;
-import io.tidemark.core.namespace.Form;
-import io.tidemark.core.namespace.Kind;
 import io.tidemark.core.namespace.NamespaceCommand;
 import io.tidemark.core.namespace.NamespaceRecord;
 import io.tidemark.core.namespace.NamespaceRule;
-import io.tidemark.core.namespace.Precondition;
 import io.tidemark.core.namespace.SequenceMode;
 import io.tidemark.core.namespace.SequenceRule;
 import io.tidemark.core.namespace.SequenceRule.RangeSize;
@@ -33,6 +30,7 @@ import io.tidemark.core.value.IdRange;
 import io.tidemark.core.value.IncarnationNumber;
 import io.tidemark.core.value.NamespaceName;
 import io.tidemark.core.value.PeriodLabel;
+import io.tidemark.core.value.Precondition;
 import io.tidemark.core.value.TenantId;
 import io.tidemark.core.value.TimeWindow;
 import java.util.List;
@@ -193,14 +191,7 @@ final class LineRulesTest {
     @Test
     void anOutdatedRuleIsRefusedEvenIfItPrintsTheSameIds() {
       n2.put(
-          "orders",
-          new NamespaceRule(
-              Kind.SEQUENCE,
-              SequenceRule.DEFAULT,
-              "described",
-              orders.rule().labels(),
-              Form.standardOf(Kind.SEQUENCE),
-              0));
+          "orders", SequenceRule.plain(SequenceMode.RANGE, 1, 1, VALUE_MAX, new RangeSize(1, 10)));
       refused(RejectionReason.STALE_GENERATION, reserveCommand(orders, 1, 1));
     }
 

@@ -13,6 +13,7 @@ import io.tidemark.core.command.Outcome;
 import io.tidemark.core.command.RejectionReason;
 import io.tidemark.core.value.FieldFault;
 import io.tidemark.core.value.NamespaceName;
+import io.tidemark.core.value.Precondition;
 import io.tidemark.core.value.TenantId;
 import io.tidemark.core.value.WorkerRange;
 import io.tidemark.core.window.WorkerClass;

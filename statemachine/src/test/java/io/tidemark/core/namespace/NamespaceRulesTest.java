@@ -24,6 +24,7 @@ import io.tidemark.core.value.IdRange;
 import io.tidemark.core.value.NamespaceKey;
 import io.tidemark.core.value.NamespaceName;
 import io.tidemark.core.value.PeriodLabel;
+import io.tidemark.core.value.Precondition;
 import io.tidemark.core.value.TenantId;
 import java.util.List;
 import java.util.Map;

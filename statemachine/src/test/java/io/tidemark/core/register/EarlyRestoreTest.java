@@ -8,8 +8,9 @@ import io.tidemark.core.namespace.NamespaceCommand;
 import io.tidemark.core.namespace.NamespaceOutcome;
 import io.tidemark.core.namespace.NamespaceRule;
 import io.tidemark.core.namespace.Numbering;
-import io.tidemark.core.namespace.Precondition;
+import io.tidemark.core.namespace.SeriesCounter;
 import io.tidemark.core.register.RegisterCluster.Line;
+import io.tidemark.core.value.Precondition;
 import io.tidemark.period.Reset;
 import java.nio.file.Path;
 import java.util.List;
@@ -28,7 +29,7 @@ class EarlyRestoreTest {
     return NamespaceRule.of(
         GAPLESS
             .withTemplate("{date:yyyy}-{seq}", Reset.YEARLY, "UTC")
-            .withNumbering(new Numbering(earlyDays * DAY, false, false)));
+            .withNumbering(new Numbering(earlyDays * DAY, false, SeriesCounter.SEPARATE)));
   }
 
   @BeforeEach

@@ -16,6 +16,7 @@ import io.tidemark.core.line.GapRecord;
 import io.tidemark.core.line.LineRecord;
 import io.tidemark.core.namespace.NamespaceRule;
 import io.tidemark.core.namespace.Numbering;
+import io.tidemark.core.namespace.SeriesCounter;
 import io.tidemark.core.register.ImportRow.State;
 import io.tidemark.core.register.RegisterCluster.Line;
 import io.tidemark.core.transaction.IssueScope;
@@ -256,7 +257,8 @@ final class OverwriteRulesTest {
     cluster = new RegisterCluster(directory, level);
     cluster.create(
         "invoices",
-        NamespaceRule.of(RegisterCluster.GAPLESS.withNumbering(new Numbering(0, true, false))));
+        NamespaceRule.of(
+            RegisterCluster.GAPLESS.withNumbering(new Numbering(0, true, SeriesCounter.SEPARATE))));
   }
 
   /** Returns the number of a document of the 11th. The first document is of the 5th. */

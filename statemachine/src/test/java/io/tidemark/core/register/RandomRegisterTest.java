@@ -24,6 +24,7 @@ import io.tidemark.core.namespace.RestoreHistory;
 import io.tidemark.core.namespace.SequenceMode;
 import io.tidemark.core.namespace.SequenceRule;
 import io.tidemark.core.namespace.SequenceRule.RangeSize;
+import io.tidemark.core.namespace.SeriesCounter;
 import io.tidemark.core.register.RegisterCluster.Line;
 import io.tidemark.core.transaction.IssueScope;
 import io.tidemark.core.transaction.TransactionCommand;
@@ -131,13 +132,14 @@ final class RandomRegisterTest {
           NamespaceRule.of(
               gapless
                   .withTemplate("{series}/{date:yyyy}/{seq:6}", Reset.YEARLY, "UTC")
-                  .withNumbering(new Numbering(400 * RegisterCluster.DAY, false, false))));
+                  .withNumbering(
+                      new Numbering(400 * RegisterCluster.DAY, false, SeriesCounter.SEPARATE))));
       cluster.create(
           "shared",
           NamespaceRule.of(
               gapless
                   .withTemplate("{series}/{seq:6}", Reset.NONE, "UTC")
-                  .withNumbering(new Numbering(0, false, true))));
+                  .withNumbering(new Numbering(0, false, SeriesCounter.SHARED))));
       cluster.create(EXPIRING, NamespaceRule.of(gapless).withRetention(60_000));
       cluster.create("payments", NamespaceRule.of(Kind.UUID7).withRetention(60_000));
     }

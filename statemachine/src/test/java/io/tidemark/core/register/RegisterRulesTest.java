@@ -18,6 +18,7 @@ import io.tidemark.core.line.LineKey;
 import io.tidemark.core.line.RangeKey;
 import io.tidemark.core.namespace.NamespaceRule;
 import io.tidemark.core.namespace.Numbering;
+import io.tidemark.core.namespace.SeriesCounter;
 import io.tidemark.core.register.RegisterCluster.Line;
 import io.tidemark.core.transaction.TransactionRecord;
 import io.tidemark.core.transaction.TransactionState;
@@ -93,7 +94,9 @@ final class RegisterRulesTest {
 
   @Test
   void aChronologicalSequenceRefusesAnEarlierDate() {
-    cluster.create("dated", NamespaceRule.of(GAPLESS.withNumbering(new Numbering(0, true, false))));
+    cluster.create(
+        "dated",
+        NamespaceRule.of(GAPLESS.withNumbering(new Numbering(0, true, SeriesCounter.SEPARATE))));
 
     cluster.granted(IdempotentOutcome.RefBound.class, dated("a", "2027-01-10"));
     cluster.granted(IdempotentOutcome.RefBound.class, dated("b", "2027-01-10"));

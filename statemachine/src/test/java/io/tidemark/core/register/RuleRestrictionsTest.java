@@ -11,6 +11,7 @@ import io.tidemark.core.line.SeriesRecord;
 import io.tidemark.core.namespace.NamespaceRule;
 import io.tidemark.core.namespace.Numbering;
 import io.tidemark.core.namespace.SequenceRule;
+import io.tidemark.core.namespace.SeriesCounter;
 import io.tidemark.core.register.RegisterCluster.Line;
 import io.tidemark.core.register.RegisterOutcome.Imported;
 import io.tidemark.period.Reset;
@@ -103,7 +104,7 @@ final class RuleRestrictionsTest {
         NamespaceRule.of(
             RegisterCluster.GAPLESS
                 .withTemplate(TEMPLATE, Reset.NONE, "UTC")
-                .withNumbering(new Numbering(0, false, true, List.of(), 4))));
+                .withNumbering(new Numbering(0, false, SeriesCounter.SHARED, List.of(), 4))));
     cluster.transaction(RegisterCluster.open(LONG, "t", false));
     cluster.granted(IdempotentOutcome.Executed.class, cluster.byKey(brief, "k", 8));
 
@@ -180,7 +181,7 @@ final class RuleRestrictionsTest {
           NamespaceRule.of(
               RegisterCluster.GAPLESS
                   .withTemplate(TEMPLATE, Reset.NONE, "UTC")
-                  .withNumbering(new Numbering(0, false, true))));
+                  .withNumbering(new Numbering(0, false, SeriesCounter.SHARED))));
       cluster.number(LONG, "a");
 
       assertEquals(
@@ -197,7 +198,8 @@ final class RuleRestrictionsTest {
     return NamespaceRule.of(
         RegisterCluster.GAPLESS
             .withTemplate(template, Reset.NONE, "UTC")
-            .withNumbering(new Numbering(0, false, false, List.of(series), maxLength)));
+            .withNumbering(
+                new Numbering(0, false, SeriesCounter.SEPARATE, List.of(series), maxLength)));
   }
 
   private static NamespaceRule zoned(String template, String zone) {

@@ -12,8 +12,9 @@ import io.tidemark.core.namespace.NamespaceCommand;
 import io.tidemark.core.namespace.NamespaceOutcome;
 import io.tidemark.core.namespace.NamespaceRule;
 import io.tidemark.core.namespace.Numbering;
-import io.tidemark.core.namespace.Precondition;
+import io.tidemark.core.namespace.SeriesCounter;
 import io.tidemark.core.register.RegisterCluster.Line;
+import io.tidemark.core.value.Precondition;
 import io.tidemark.core.value.TimeWindow;
 import io.tidemark.period.Reset;
 import java.nio.file.Path;
@@ -35,7 +36,7 @@ class UnusedRestoreTest {
     return NamespaceRule.of(
         GAPLESS
             .withTemplate(template, Reset.YEARLY, zone)
-            .withNumbering(new Numbering(earlyDays * DAY, false, false)));
+            .withNumbering(new Numbering(earlyDays * DAY, false, SeriesCounter.SEPARATE)));
   }
 
   @BeforeEach

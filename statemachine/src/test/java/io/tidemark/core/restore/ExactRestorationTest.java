@@ -24,6 +24,7 @@ import io.tidemark.core.namespace.NamespaceRecord;
 import io.tidemark.core.namespace.SequenceRule;
 import io.tidemark.core.restore.Restoration.Cutoff;
 import io.tidemark.core.restore.Restoration.NamespaceBounds;
+import io.tidemark.core.series.TestSeries;
 import io.tidemark.core.state.ClusterRecord;
 import io.tidemark.core.transaction.TransactionCommand;
 import io.tidemark.core.transaction.TransactionOutcome;
@@ -105,6 +106,25 @@ final class ExactRestorationTest {
 
     assertEquals(before, rowsThatMustStay());
     assertEquals(Optional.of(CONTINUED), cluster.find(ArchiveRecord::of));
+  }
+
+  @Test
+  void unprintedSeriesSkipNothingAndKeepTheirIdempotencyKeys() {
+    n1.put("chats", TestSeries.RULE);
+    n1.propose(TestSeries.byKey("k", TestSeries.take("a", "deleted")));
+    n1.propose(TestSeries.delete("deleted"));
+    mark(true);
+
+    restore(EXACT);
+
+    TestProcess successor = cluster.start("n1");
+    TestSeries.assertTaken(
+        successor.propose(TestSeries.byKey("k", TestSeries.take("a", "deleted"))), 1, 1);
+    TestSeries.assertTaken(
+        successor.propose(TestSeries.byKey("next", TestSeries.take("a", "deleted", "new"))),
+        2,
+        2,
+        1);
   }
 
   @Test

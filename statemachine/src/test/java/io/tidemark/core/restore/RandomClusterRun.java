@@ -13,12 +13,12 @@ import io.tidemark.core.line.LineKey;
 import io.tidemark.core.line.LineOutcome;
 import io.tidemark.core.line.LineRecord;
 import io.tidemark.core.line.Lines;
+import io.tidemark.core.namespace.Kind;
 import io.tidemark.core.namespace.LineStarts;
 import io.tidemark.core.namespace.NamespaceCommand;
 import io.tidemark.core.namespace.NamespaceOutcome;
 import io.tidemark.core.namespace.NamespaceRecord;
 import io.tidemark.core.namespace.NamespaceRule;
-import io.tidemark.core.namespace.Precondition;
 import io.tidemark.core.namespace.SequenceMode;
 import io.tidemark.core.namespace.SequenceRule;
 import io.tidemark.core.namespace.SequenceRule.RangeSize;
@@ -34,12 +34,14 @@ import io.tidemark.core.value.NamespaceKey;
 import io.tidemark.core.value.NamespaceName;
 import io.tidemark.core.value.NodeName;
 import io.tidemark.core.value.PeriodLabel;
+import io.tidemark.core.value.Precondition;
 import io.tidemark.core.value.TenantId;
 import io.tidemark.core.value.TimeWindow;
 import io.tidemark.core.window.WindowOutcome;
 import io.tidemark.core.window.WindowOwner;
 import io.tidemark.core.window.WorkerClass;
 import io.tidemark.core.window.WorkerKey;
+import io.tidemark.layout.TimestampLayout;
 import io.tidemark.period.Period;
 import io.tidemark.period.Reset;
 import java.time.LocalDate;
@@ -66,6 +68,7 @@ final class RandomClusterRun {
   private static final long DAY = 24 * HOUR;
   private static final List<NodeName> NODES =
       List.of(new NodeName("n1"), new NodeName("n2"), new NodeName("n3"));
+  private static final NamespaceName EVENTS = new NamespaceName("events");
   private static final List<WorkerClass> CLASSES =
       List.of(new WorkerClass(1, 1), new WorkerClass(1_000, 1), WorkerClass.DEFAULT);
 
@@ -150,7 +153,7 @@ final class RandomClusterRun {
 
   private void step() {
     NodeName node = oneOf(NODES);
-    switch (random.nextInt(12)) {
+    switch (random.nextInt(13)) {
       case 0 -> register(node);
       case 1 -> passTime();
       case 2 ->
@@ -158,6 +161,7 @@ final class RandomClusterRun {
       case 3, 4 -> put(node, oneOf(names));
       case 5 -> claim(node);
       case 6 -> raise(node, oneOf(names));
+      case 7 -> stamp(node);
       default -> reserve(node, oneOf(names));
     }
   }
@@ -205,6 +209,28 @@ final class RandomClusterRun {
         && namespace.generation() == 1
         && created) {
       allocations.namespaceNumber(namespace.number());
+    }
+  }
+
+  /** Reserves timestamps by a clock that may be far off, also in a namespace that was deleted. */
+  private void stamp(NodeName node) {
+    if (random.nextInt(4) == 0) {
+      propose(node, new NamespaceCommand.DeleteNamespace(EVENTS, Precondition.none()));
+      return;
+    }
+    propose(
+        node,
+        TestCommands.putNamespace(EVENTS, NamespaceRule.of(Kind.TIMESTAMP), Precondition.none()));
+    long millis = nowMillis + random.nextLong(-70_000, 70_000);
+    Command command =
+        new LineCommand.ReserveTimestamps(
+            EVENTS,
+            Objects.requireNonNull(run(EVENTS)).generation(),
+            TimestampLayout.start(millis, random.nextLong()),
+            1 + random.nextInt(60),
+            millis + random.nextLong(20_000));
+    if (propose(node, command) instanceof LineOutcome.RangeReserved reserved) {
+      allocations.values(EVENTS, reserved.label(), reserved.range());
     }
   }
 

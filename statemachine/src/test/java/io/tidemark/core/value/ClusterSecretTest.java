@@ -13,7 +13,6 @@ import io.tidemark.core.command.RejectionReason;
 import io.tidemark.core.namespace.NamespaceCommand;
 import io.tidemark.core.namespace.NamespaceOutcome;
 import io.tidemark.core.namespace.NamespaceRule;
-import io.tidemark.core.namespace.Precondition;
 import io.tidemark.core.namespace.SequenceRule;
 import io.tidemark.period.Reset;
 import java.util.List;

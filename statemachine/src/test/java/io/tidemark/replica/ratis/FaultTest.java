@@ -17,9 +17,12 @@ import io.tidemark.replica.disk.DurabilityMarkerFile;
 import io.tidemark.store.LmdbStore;
 import io.tidemark.store.MemoryStore;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
@@ -83,6 +86,31 @@ class FaultTest {
     member.useStores(directory -> LmdbStore.openEmpty(directory, 64 << 20, Schema.CURRENT));
     member.start(cluster.group());
     await().atMost(TestCluster.PATIENCE).until(() -> member.hasNamespace("filler-599"));
+  }
+
+  @Test
+  void aStoreThatWentBackHaltsBeforeAReplyAndIsRebuilt() throws Exception {
+    List<Path> files = new CopyOnWriteArrayList<>();
+    member.stop();
+    member.useStores(directory -> {
+      files.add(directory.resolve("data.mdb"));
+      return LmdbStore.openEmpty(directory, 64 << 20, Schema.CURRENT);
+    });
+    member.start(cluster.group());
+    cluster.register(1, 1);
+    byte[] earlier = Files.readAllBytes(files.getLast());
+    cluster.register(2, 1);
+    long next = member.nextIncarnation();
+
+    Files.write(files.getLast(), earlier, StandardOpenOption.WRITE);
+    var registration = cluster.submit(Proposal.registration(3));
+
+    awaitDivisionClosed();
+    assertEquals(List.of(Cause.STORE_FAILED), member.faults().causes());
+    assertThrows(ExecutionException.class, () -> succeed(registration));
+    member.stop();
+    member.start(cluster.group());
+    await().atMost(TestCluster.PATIENCE).until(() -> member.nextIncarnation() == next + 1);
   }
 
   /** The member may have closed itself already. That is fine too: no more entries reach it. */

@@ -30,6 +30,7 @@ import org.apache.ratis.proto.RaftProtos.InstallSnapshotResult;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.proto.RaftProtos.TermIndexProto;
 import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.server.raftlog.RaftLog;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.apache.ratis.util.CodeInjectionForTesting;
@@ -180,7 +181,9 @@ class InstallPreparationTest {
       Member follower = cluster.follower();
       cluster.register(0, 1);
       cluster.awaitEqual();
-      var late = request(cluster.leader(), follower, SnapshotChunkProto.newBuilder().setDone(true));
+      TermIndex first = follower.division().getRaftLog().getTermIndex(0);
+      var chunk = SnapshotChunkProto.newBuilder().setTermIndex(first.toProto()).setDone(true);
+      var late = request(cluster.leader(), follower, chunk);
       late.setLastRaftConfigurationLogEntryProto(configurationOf(0, cluster.leader()));
 
       GuardedGrpc.guard(follower.server()).installSnapshot(late.build());

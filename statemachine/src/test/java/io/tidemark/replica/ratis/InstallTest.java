@@ -20,6 +20,8 @@ import io.tidemark.core.value.IncarnationNumber;
 import io.tidemark.core.value.LogPosition;
 import io.tidemark.encoding.Schema;
 import io.tidemark.files.DurableFiles;
+import io.tidemark.replica.disk.CopyMarker;
+import io.tidemark.replica.disk.ReplicaDirectory;
 import io.tidemark.replica.disk.SnapshotStorage;
 import io.tidemark.store.LmdbStore;
 import java.io.IOException;
@@ -73,6 +75,7 @@ class InstallTest {
       assertEquals(
           2, replaced.size(), "expected one installation to start and finish: " + replaced);
       assertTrue(replaced.getLast() > 20, "not installed: " + replaced);
+      assertTrue(new CopyMarker(new ReplicaDirectory(behind.replicaDirectory())).isSet());
       assertTrue(reader.get(TestCluster.PATIENCE.toSeconds(), TimeUnit.SECONDS) > 20);
       assertEquals(1, liveStoresOf(behind), "the replaced store is still there");
       // The received snapshot is also accepted at the next start.

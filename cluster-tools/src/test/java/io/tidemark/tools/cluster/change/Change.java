@@ -10,6 +10,7 @@ enum Change {
   ADD_BESIDE_LISTENER,
   PROMOTE,
   REMOVE,
+  REMOVE_LEADER,
   REPLACE_LEADER,
   REPLACE_DEAD,
   REJOIN,
@@ -28,7 +29,7 @@ enum Change {
     return switch (this) {
       case ADD, ADD_LISTENER, ADD_BESIDE_LISTENER -> List.of(Part.JOIN);
       case PROMOTE -> List.of(Part.PROMOTION);
-      case REMOVE -> List.of(Part.LEAVE);
+      case REMOVE, REMOVE_LEADER -> List.of(Part.LEAVE);
       case REPLACE_LEADER, REPLACE_DEAD, RECONCILE -> List.of(Part.JOIN, Part.LEAVE);
       case REJOIN, MOVE -> List.of(Part.LEAVE, Part.JOIN);
     };
@@ -36,7 +37,11 @@ enum Change {
 
   /** Returns the numbers of voters that the change starts from. */
   List<Integer> sizes() {
-    return this == REMOVE || lacksAVoter() ? List.of(3, 5) : List.of(1, 3, 5);
+    return switch (this) {
+      case REMOVE -> List.of(2, 3, 4, 5);
+      case REMOVE_LEADER -> List.of(2, 4);
+      default -> lacksAVoter() ? List.of(3, 5) : List.of(1, 3, 5);
+    };
   }
 
   /** Returns whether the member that leaves is down from the start. */
@@ -46,6 +51,6 @@ enum Change {
 
   /** Returns whether the change can finish while one more voter is down. */
   boolean toleratesALoss(int voters) {
-    return voters == 5 || (voters == 3 && this != REMOVE && !lacksAVoter());
+    return voters >= 4 || (voters == 3 && this != REMOVE && !lacksAVoter());
   }
 }

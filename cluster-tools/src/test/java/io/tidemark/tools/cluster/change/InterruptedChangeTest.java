@@ -31,6 +31,8 @@ final class InterruptedChangeTest {
           "add/1/join/joint-unsent/newcomer/restarts/plain",
           "add/3/join/joint-unsent/leader/restarts/plain",
           "promote/1/promotion/joint-unsent/leader/restarts/plain",
+          "remove/4/leave/joint-at-leaver/leader/restarts/plain",
+          "remove/4/leave/final-unsent/leader/restarts-last/plain",
           "replace-leader/3/join/before/bystander/stays-away/plain",
           "replace-dead/3/join/joint-unsent/newcomer/restarts/plain",
           "rejoin/3/leave/joint-unsent/bystander/restarts/plain");

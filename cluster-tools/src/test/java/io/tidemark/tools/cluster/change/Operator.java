@@ -48,6 +48,7 @@ final class Operator {
         yield "member promote " + newcomer;
       }
       case REMOVE -> "member remove --yes " + leave(follower);
+      case REMOVE_LEADER -> "member remove --yes " + leave(leader);
       case REPLACE_LEADER -> replace(leader);
       case REPLACE_DEAD -> replace(follower);
       case REJOIN -> {

@@ -30,6 +30,8 @@ record Situation(
     /** The newcomer is admitted, and has no entry. */
     ADMITTED,
     JOINT_UNSENT,
+    /** Only the way to the leaving voter is open. */
+    JOINT_AT_LEAVER,
     JOINT_AT_ONE,
     JOINT_AT_OTHERS,
     FINAL_UNSENT,
@@ -41,7 +43,7 @@ record Situation(
     }
 
     boolean isAtOne() {
-      return this == JOINT_AT_ONE || this == FINAL_AT_ONE;
+      return this == JOINT_AT_LEAVER || this == JOINT_AT_ONE || this == FINAL_AT_ONE;
     }
 
     boolean isAtOthers() {
@@ -62,7 +64,9 @@ record Situation(
     /** As soon as the others commit again, or have lost their leader for lack of a majority. */
     RESTARTS,
     /** After the change, and after so many others are lost that a majority needs it. */
-    STAYS_AWAY
+    STAYS_AWAY,
+    /** After all others, which learn what is committed, crash with it, restart and commit. */
+    RESTARTS_LAST
   }
 
   /** Returns every combination that can happen. */
@@ -90,15 +94,27 @@ record Situation(
     if (change == Change.ADD_BESIDE_LISTENER) {
       return step == Step.BEFORE && victim == Victim.BYSTANDER && fate == Fate.STAYS_AWAY;
     }
-    return hasStep() && hasVictim() && (fate == Fate.RESTARTS || canStayAway());
+    return hasStep() && hasVictim() && hasFate();
+  }
+
+  private boolean hasFate() {
+    return switch (fate) {
+      case RESTARTS -> true;
+      case STAYS_AWAY -> canStayAway();
+      case RESTARTS_LAST -> voters == 4 && victim == Victim.LEADER && step != Step.BEFORE;
+    };
   }
 
   private boolean hasStep() {
     return switch (step) {
       case BEFORE -> part == change.parts().getFirst();
       case ADMITTED -> part == Part.JOIN;
+      case JOINT_UNSENT -> true;
+      case JOINT_AT_LEAVER -> hasRunningLeaver();
       // The last voter sends its final entry to nobody.
-      default -> voters > 1 || !(step.isAtOthers() || (part == Part.LEAVE && step.isFinal()));
+      default ->
+          voters > 2
+              || (voters == 1 && !step.isAtOthers() && !(part == Part.LEAVE && step.isFinal()));
     };
   }
 
@@ -106,9 +122,13 @@ record Situation(
     return switch (victim) {
       case LEADER -> true;
       case NEWCOMER -> hasNewcomer() && (voters > 1 || part != Part.LEAVE);
-      case LEAVER -> part == Part.LEAVE && !change.lacksAVoter();
-      case BYSTANDER -> voters > 1;
+      case LEAVER -> hasRunningLeaver();
+      case BYSTANDER -> voters > 2;
     };
+  }
+
+  private boolean hasRunningLeaver() {
+    return part == Part.LEAVE && !change.lacksAVoter();
   }
 
   /** Returns whether the newcomer gets the entries of this part. */
@@ -140,6 +160,15 @@ record Situation(
       return step == Step.JOINT_UNSENT && victim == Victim.LEADER && staysAwayIfItCan;
     }
     boolean usualFate = victim == Victim.BYSTANDER ? staysAwayIfItCan : fate == Fate.RESTARTS;
+    if (voters % 2 == 0) {
+      // The old half has no majority to spare, so an election can need the leaving voter.
+      return change == Change.REMOVE
+          ? usualFate || victim == Victim.LEADER
+          : usualFate && (step == Step.JOINT_UNSENT || step == Step.JOINT_AT_LEAVER);
+    }
+    if (step == Step.JOINT_AT_LEAVER) {
+      return usualFate && victim == Victim.LEADER;
+    }
     if (!WITH_EVERY_STEP.contains(change)) {
       return step == Step.JOINT_UNSENT && usualFate;
     }

@@ -25,6 +25,9 @@ final class StopPoint implements AutoCloseable {
 
   private static final Map<RaftGroupId, StopPoint> OPEN = new ConcurrentHashMap<>();
 
+  /** After so many heartbeats without the step's entry, the leader is holding that entry back. */
+  private static final int HEARTBEATS_MAX = 3;
+
   static {
     CodeInjectionForTesting.put(
         GrpcServicesImpl.GRPC_SEND_SERVER_REQUEST,
@@ -47,6 +50,8 @@ final class StopPoint implements AutoCloseable {
   private final BiPredicate<String, String> isChosen;
   private final List<RaftConfigurationProto> joints = new ArrayList<>();
   private final Set<String> blocked = ConcurrentHashMap.newKeySet();
+  private final Set<String> offered = ConcurrentHashMap.newKeySet();
+  private final Map<String, Integer> heartbeats = new ConcurrentHashMap<>();
   private final CountDownLatch closed = new CountDownLatch(1);
   private long jointIndex = Long.MAX_VALUE;
   private volatile long entryIndex = Long.MAX_VALUE;
@@ -96,6 +101,9 @@ final class StopPoint implements AutoCloseable {
             : configurations.stream().anyMatch(entry -> isWithheld(entry.getIndex(), from, to));
     if (blocks || configurations.stream().anyMatch(entry -> entry.getIndex() == entryIndex)) {
       leader = from;
+      offered.add(to);
+    } else if (leader != null && request.getEntriesCount() == 0) {
+      heartbeats.merge(to, 1, Integer::sum);
     }
     if (blocks) {
       blocked.add(to);
@@ -125,14 +133,22 @@ final class StopPoint implements AutoCloseable {
     return isChosen.test(from, to) ? step.isAtOne() : step.isAtOthers();
   }
 
-  /** Returns whether every follower that is to get the step's entry has it, or is blocked. */
-  boolean isReached(List<Machine> followers) {
+  /**
+   * Returns whether every follower that is to get the step's entry has it, or is blocked. The
+   * leader may also hold it back from the leaver.
+   */
+  boolean isReached(List<Machine> followers, @Nullable Machine leaver) {
     String from = leader;
     return from != null
         && followers.stream()
             .filter(each -> getsEntry(from, each.name()) && !blocked.contains(each.name()))
+            .filter(each -> !each.equals(leaver) || !isHeldBackFrom(each.name()))
             .flatMap(each -> each.raft().stream())
             .allMatch(raft -> raft.getRaftLog().getFlushIndex() >= entryIndex);
+  }
+
+  private boolean isHeldBackFrom(String follower) {
+    return !offered.contains(follower) && heartbeats.getOrDefault(follower, 0) >= HEARTBEATS_MAX;
   }
 
   /** Returns the leader that has reached the step. */

@@ -64,6 +64,10 @@ final class Trial {
 
   private void run() throws InterruptedException {
     Machine victim = situation.step() == Step.BEFORE ? crash(cluster.awaitLeader()) : crashAtStep();
+    if (situation.fate() == Fate.RESTARTS_LAST) {
+      cluster.founders().stream().filter(each -> !each.equals(victim)).forEach(this::restart);
+      cluster.await("a commit without " + victim, recoveryMax, this::makesProgress);
+    }
     cluster.await(
         "a commit, or no leader for lack of a majority",
         recoveryMax,
@@ -125,7 +129,7 @@ final class Trial {
             raft.getRaftConf().getLogEntryIndex(),
             (leader, follower) -> chosen(leader).name().equals(follower))) {
       command.start();
-      cluster.await("the step", PATIENCE, () -> point.isReached(runningMembers()));
+      cluster.await("the step", PATIENCE, () -> point.isReached(runningMembers(), operator.leaver));
       return crash(
           cluster.running().stream()
               .filter(each -> each.name().equals(point.leader()))
@@ -155,13 +159,38 @@ final class Trial {
           case BYSTANDER -> bystander(leader.name());
         };
     cluster.note("crashing %s while %s leads".formatted(victim, leader));
-    victim.crash();
-
+    if (situation.fate() == Fate.RESTARTS_LAST) {
+      announceCommit(leader.raft().orElseThrow());
+      LocalCluster.crash(cluster.running());
+    } else {
+      victim.crash();
+    }
     return victim;
+  }
+
+  /** Does what a heartbeat would, which the leader's blocked threads can't send. */
+  private void announceCommit(RaftServer.Division leader) {
+    long term = leader.getInfo().getCurrentTerm();
+    long committed = leader.getRaftLog().getLastCommittedIndex();
+    for (Machine machine : cluster.running()) {
+      machine
+          .raft()
+          .ifPresent(raft -> {
+            long known = Math.min(committed, raft.getRaftLog().getFlushIndex());
+            raft.getRaftLog().updateCommitIndex(known, term, /* isLeader= */ false);
+            cluster.await(
+                machine + " has applied " + known,
+                PATIENCE,
+                () -> !machine.isUp() || raft.getInfo().getLastAppliedIndex() >= known);
+          });
+    }
   }
 
   /** Returns the follower that a step singles out. */
   private Machine chosen(String leader) {
+    if (situation.step() == Step.JOINT_AT_LEAVER || situation.voters() == 2) {
+      return operator.leaver;
+    }
     return situation.hasNewcomer() ? operator.newcomer : bystander(leader);
   }
 

@@ -31,6 +31,8 @@ import org.jspecify.annotations.Nullable;
  * @param expired whether it has expired; it can then only be revoked
  * @param lastUsed when the key was last used
  * @param formerSecretUntil when the previous secret expires, after a rotation
+ * @param newSecretUnused true after the key has rotated itself, until its new secret is first used.
+ *     The previous secret doesn't expire before that, and can repeat the rotation
  * @param warnings issues that an operator should fix; omitted if there are none
  * @param inForceOn members and issuers that have applied the change
  * @param stillHolding members and issuers that may still use the previous state
@@ -49,6 +51,7 @@ public record Key(
     @Nullable Boolean expired,
     @Nullable Instant lastUsed,
     @JsonInclude(NON_NULL) @Nullable Instant formerSecretUntil,
+    @JsonInclude(NON_NULL) @Nullable Boolean newSecretUnused,
     @JsonInclude(NON_EMPTY) @Nullable List<String> warnings,
     @JsonInclude(NON_NULL) @Nullable List<String> inForceOn,
     @JsonInclude(NON_NULL) @Nullable List<HoldingNode> stillHolding) {
@@ -94,6 +97,7 @@ public record Key(
         stored.secrets().former() == null
             ? null
             : Conversions.time(stored.secrets().formerEndMillis()),
+        stored.unconfirmed() ? true : null,
         warnings,
         issued == null ? null : Conversions.inForceOn(issued.inForce()),
         issued == null ? null : Conversions.stillHolding(issued.inForce()));

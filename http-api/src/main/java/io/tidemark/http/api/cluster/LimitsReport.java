@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param tenants tenants that are not deleted; older versions omit it
  * @param tables every other table that has a limit, by name; older versions omit it
  * @param secondSpellings whether a second spelling of a new Redis key is another counter, rather
- *     than refused; older versions omit it
+ *     than refused
  */
 public record LimitsReport(
     LimitUse documents,
@@ -25,7 +25,7 @@ public record LimitsReport(
     LimitUse idempotencyRecords,
     @Nullable LimitUse tenants,
     @Nullable Map<String, LimitUse> tables,
-    @Nullable Boolean secondSpellings) {
+    boolean secondSpellings) {
 
   /** Converts the node's result. */
   public static LimitsReport of(LimitService.Status status) {

@@ -17,7 +17,8 @@ import java.util.List;
  * @param problems if there are any, nothing was compared
  * @param skipped the rows that are not documents
  * @param warnings what the user should check
- * @param suggestedOptions together they solve all problems; empty if the file must be corrected
+ * @param suggestedOptions together they solve all problems; empty if the file must be corrected. A
+ *     choice of the sheet or of the IDs' column comes alone, and other questions may follow
  * @param file how the file was read
  */
 public record ReconciliationReport(

@@ -16,7 +16,9 @@ import org.jspecify.annotations.Nullable;
  * @param ref the caller's reference to a document, which always gets the same ID; not with format
  * @param date a date, such as 2026-11-30, that selects the period, which must be open, and that the
  *     template can print
- * @param series the customer or branch that the template prints as its series
+ * @param series the customer or branch that the template prints, or the name of an unprinted
+ *     series. Up to 1,000 unprinted series can be given as an array, and get one ID each in {@code
+ *     ids}
  * @param count number of IDs; if given, the response has {@code ids} instead of {@code id}
  * @param corrects the ID of the document that this one corrects, as a credit note corrects an
  *     invoice

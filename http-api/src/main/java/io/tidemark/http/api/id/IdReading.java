@@ -112,6 +112,7 @@ public record IdReading(
     Reading reading = owned.map(Reading.Owned::reading).orElse(whole);
     Optional<Reading.Stamped> stamped = as(Reading.Stamped.class, reading);
     Optional<Reading.Snowflake> snowflake = as(Reading.Snowflake.class, reading);
+    Optional<Reading.Timestamp> timestamp = as(Reading.Timestamp.class, reading);
     Optional<Reading.Value> value = as(Reading.Value.class, reading);
     Optional<Origin> origin = value.flatMap(Reading.Value::origin);
     Optional<Printed> printed = value.flatMap(Reading.Value::printed);
@@ -124,6 +125,7 @@ public record IdReading(
         stamped
             .map(Reading.Stamped::time)
             .or(() -> snowflake.map(Reading.Snowflake::time))
+            .or(() -> timestamp.map(Reading.Timestamp::time))
             .orElse(null),
         value.map(Reading.Value::value).orElse(null),
         origin
@@ -140,6 +142,7 @@ public record IdReading(
         stamped
             .map(Reading.Stamped::counter)
             .or(() -> snowflake.map(Reading.Snowflake::counter))
+            .or(() -> timestamp.map(Reading.Timestamp::counter))
             .orElse(null),
         stamped
             .flatMap(Reading.Stamped::node)
@@ -151,6 +154,7 @@ public record IdReading(
             .map(Printed::namespace)
             .or(() -> owner.flatMap(Owner::namespace))
             .or(() -> snowflake.flatMap(Reading.Snowflake::namespace))
+            .or(() -> timestamp.flatMap(Reading.Timestamp::namespace))
             .map(NamespaceName::value)
             .orElse(null),
         id.flatMap(PrintedId::period).map(period -> period.label()).orElse(null),

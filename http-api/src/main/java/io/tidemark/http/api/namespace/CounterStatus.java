@@ -6,13 +6,14 @@ import io.tidemark.core.namespace.Kind;
 import io.tidemark.core.namespace.NamespaceRecord;
 import io.tidemark.core.namespace.SequenceMode;
 import io.tidemark.core.namespace.SequenceRule;
-import io.tidemark.core.value.IdRange;
 import io.tidemark.core.value.NamespaceName;
 import io.tidemark.http.json.ApiNames;
 import io.tidemark.http.json.LongAsString;
 import io.tidemark.node.ServiceSet;
 import io.tidemark.node.namespace.Consistency;
 import io.tidemark.node.namespace.NamespaceReadService.Listed;
+import io.tidemark.node.namespace.RedisKeyService;
+import io.tidemark.node.namespace.mark.LeaderRanges.Position;
 import io.tidemark.node.register.line.LineService.SeriesMark;
 import io.tidemark.node.service.request.RequestContext;
 import io.tidemark.period.Period;
@@ -29,16 +30,18 @@ import org.jspecify.annotations.Nullable;
  * @param mode how a sequence is issued; null for other kinds
  * @param step the increment between a sequence's values; null for other kinds
  * @param templated whether a template formats the values
+ * @param unprinted whether it counts in unprinted series
  * @param frozen whether the settings that could cause duplicates have become immutable
  * @param series the series that was requested, if any
  * @param period the current period, to which that series' mark belongs; null without a series, or
  *     if it never resets
  * @param highWaterMark the first value that was never reserved; null unless the namespace can serve
- *     as a Redis key, or a series was requested
+ *     as a Redis key or issues timestamps, or a series was requested
  * @param next the value that a monotonic sequence would issue next. The mark of a busy one is
- *     higher. Null without a mark, in other modes, and for a local read
- * @param raisedBySet whether a Redis SET raised the mark to where it is; null for a series, and for
- *     a local read
+ *     higher. For timestamps, all earlier IDs are lower and no later one is. Null without a mark,
+ *     in other modes, and for a local read
+ * @param raisedBySet whether a Redis SET may have raised it to where it is; null for a series, and
+ *     for a local read
  * @param floor the start, or the mark after the last raise. A node that has applied that raise
  *     holds no lower value. Null without a mark, for a series, and for a local read
  */
@@ -50,6 +53,7 @@ public record CounterStatus(
     @Schema(oneOf = SequenceMode.class) @Nullable String mode,
     @LongAsString @Nullable Long step,
     Boolean templated,
+    @Nullable Boolean unprinted,
     Boolean frozen,
     @Nullable String series,
     @Nullable String period,
@@ -89,6 +93,7 @@ public record CounterStatus(
         mode,
         step,
         templated,
+        unprinted,
         frozen,
         requested,
         current == null ? null : current.label(),
@@ -102,7 +107,10 @@ public record CounterStatus(
   public static CounterStatus of(ServiceSet services, Listed listed, Consistency consistency) {
     NamespaceRecord stored = listed.namespace();
     SequenceRule sequence = stored.rule().sequence();
-    boolean plain = stored.rule().kind() == Kind.SEQUENCE && sequence != null && isPlain(sequence);
+    boolean plain =
+        stored.rule().kind() == Kind.SEQUENCE
+            && sequence != null
+            && RedisKeyService.isPlain(sequence);
     // A key that may only issue can read this, and must not learn what a template hides.
     OptionalLong mark = plain ? listed.highWaterMark() : OptionalLong.empty();
     boolean local = consistency == Consistency.LOCAL;
@@ -111,16 +119,22 @@ public record CounterStatus(
     Long next = null;
     if (!local && sequence != null && mark.isPresent()) {
       if (sequence.mode() == SequenceMode.MONOTONIC) {
-        IdRange unissued = services.marks().unissued(stored).orElse(null);
-        next = unissued == null ? mark.getAsLong() : unissued.first();
-        mark = unissued == null ? mark : OptionalLong.of(unissued.end());
+        Position position = services.marks().position(stored).orElse(null);
+        next = position == null ? mark.getAsLong() : position.next();
+        mark = position == null ? mark : OptionalLong.of(position.mark());
+        raisedBySet = position != null && position.mayFollowRaise();
       }
       GapRecord raise = services.marks().lastRaise(stored, mark.getAsLong()).orElse(null);
       floor = raise == null ? sequence.start() : raise.end();
-      raisedBySet =
+      raisedBySet |=
           raise != null
-              && raise.end() == mark.getAsLong()
+              && raise.end() == (next == null ? mark.getAsLong() : next)
               && raise.reason().equals(GapRecord.REDIS_SET_REASON);
+    }
+    if (!local && stored.rule().kind() == Kind.TIMESTAMP) {
+      Position position = services.marks().positionOfTimestamps(stored);
+      next = position.next();
+      mark = OptionalLong.of(position.mark());
     }
     String spelling = stored.pastUse().spelling();
     return new CounterStatus(
@@ -131,6 +145,7 @@ public record CounterStatus(
         sequence == null ? null : ApiNames.of(sequence.mode()),
         sequence == null ? null : sequence.step(),
         sequence != null && sequence.template() != null,
+        sequence != null && sequence.hasUnprintedSeries(),
         stored.isFrozen(),
         /* series= */ null,
         /* period= */ null,
@@ -138,10 +153,5 @@ public record CounterStatus(
         next,
         local ? null : raisedBySet,
         floor);
-  }
-
-  /** Returns whether a sequence can serve as a Redis key. */
-  static boolean isPlain(SequenceRule rule) {
-    return rule.template() == null && rule.step() == 1 && rule.mode() != SequenceMode.GAPLESS;
   }
 }

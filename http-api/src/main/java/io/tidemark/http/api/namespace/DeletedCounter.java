@@ -5,6 +5,7 @@ import io.tidemark.core.value.NamespaceName;
 import io.tidemark.http.json.LongAsString;
 import io.tidemark.node.ServiceSet;
 import io.tidemark.node.namespace.NamespaceReadService.Listed;
+import io.tidemark.node.namespace.RedisKeyService;
 import io.tidemark.node.service.request.Problem;
 import io.tidemark.node.service.request.ProblemException;
 import io.tidemark.node.service.request.RequestContext;
@@ -26,7 +27,7 @@ public record DeletedCounter(@LongAsString Long start, @LongAsString Long highWa
     SequenceRule rule = listed == null ? null : listed.namespace().rule().sequence();
     if (listed == null
         || rule == null
-        || (listed.namespace().isFrozen() && !CounterStatus.isPlain(rule))) {
+        || (listed.namespace().isFrozen() && !RedisKeyService.isPlain(rule))) {
       throw ProblemException.refused(
           Problem.Code.NAMESPACE_NOT_FOUND, "there is no deleted counter named %s".formatted(name));
     }

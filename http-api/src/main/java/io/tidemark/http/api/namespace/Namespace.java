@@ -13,9 +13,9 @@ import io.tidemark.core.namespace.NamespaceRule;
 import io.tidemark.core.namespace.Numbering;
 import io.tidemark.core.namespace.SequenceMode;
 import io.tidemark.core.namespace.SequenceRule;
+import io.tidemark.core.namespace.SeriesCounter;
 import io.tidemark.core.value.NodeName;
 import io.tidemark.http.api.HoldingNode;
-import io.tidemark.http.api.namespace.RuleRequest.SeriesCounter;
 import io.tidemark.http.json.ApiJson;
 import io.tidemark.http.json.ApiNames;
 import io.tidemark.http.json.LongAsString;
@@ -152,8 +152,7 @@ public record Namespace(
 
     private static SequenceSettings of(SequenceRule rule) {
       Numbering numbering = rule.numbering();
-      SeriesCounter counter =
-          numbering.sharedCounter() ? SeriesCounter.SHARED : SeriesCounter.SEPARATE;
+
       return new SequenceSettings(
           ApiNames.of(rule.mode()),
           rule.start(),
@@ -170,7 +169,9 @@ public record Namespace(
           duration(rule.periods().lateMillis()),
           duration(numbering.earlyMillis()),
           numbering.chronological() ? true : null,
-          rule.hasSeries() ? ApiNames.of(counter) : null,
+          rule.hasSeries() || rule.hasUnprintedSeries()
+              ? ApiNames.of(numbering.seriesCounter())
+              : null,
           numbering.allowedSeries().isEmpty() ? null : numbering.allowedSeries(),
           numbering.maxLength() == 0 ? null : numbering.maxLength());
     }

@@ -12,6 +12,7 @@ import io.tidemark.core.namespace.SequenceMode;
 import io.tidemark.core.namespace.SequenceRule;
 import io.tidemark.core.namespace.SequenceRule.PeriodRule;
 import io.tidemark.core.namespace.SequenceRule.RangeSize;
+import io.tidemark.core.namespace.SeriesCounter;
 import io.tidemark.core.namespace.SnowflakeRule;
 import io.tidemark.core.value.WorkerRange;
 import io.tidemark.http.json.ApiNames;
@@ -47,7 +48,8 @@ import org.jspecify.annotations.Nullable;
  * @param late how long a period stays open after its end, such as 5d
  * @param early how long before its start a period opens, such as 10d
  * @param chronological whether a date before that of the last document is refused
- * @param seriesCounter whether each series has its own counter, by default {@code separate}
+ * @param seriesCounter whether each series has its own counter, by default {@code separate}. With
+ *     {@code unprinted}, each has one without a template, and the ID is the bare number
  * @param allowedSeries the only series that get new numbers; null or empty allows any
  * @param maxLength the most characters that a new ID may have; null for no limit
  * @param retention how long documents are kept, such as 10y or 90d; null keeps them for ever. If
@@ -94,12 +96,6 @@ public record RuleRequest(
     @Nullable String workers,
     @Schema(maxLength = NamespaceRule.TEXT_LENGTH_MAX) @Nullable String description,
     @Nullable Map<String, String> labels) {
-
-  /** How the series of a namespace are counted. */
-  public enum SeriesCounter {
-    SEPARATE,
-    SHARED
-  }
 
   /** Returns the rule for a kind, with defaults filled in. It is only valid without errors. */
   public NamespaceRule toRule(Kind ofKind, FieldErrors errors) {
@@ -165,7 +161,9 @@ public record RuleRequest(
     long sizeMin = requireNonNullElse(rangeSizeMin, defaults.rangeSize().min());
     long sizeMax = requireNonNullElse(rangeSizeMax, defaults.rangeSize().max());
     return new SequenceRule(
-        ApiNames.find(SequenceMode.class, mode).orElse(defaults.mode()),
+        ApiNames.find(SequenceMode.class, mode)
+            .orElse(
+                counter() == SeriesCounter.UNPRINTED ? SequenceMode.MONOTONIC : defaults.mode()),
         requireNonNullElse(start, defaults.start()),
         requireNonNullElse(step, defaults.step()),
         requireNonNullElse(max, defaults.max()),
@@ -186,8 +184,7 @@ public record RuleRequest(
     return new Numbering(
         millis("early", early, "opens each period when it starts", errors),
         Boolean.TRUE.equals(chronological),
-        ApiNames.find(SeriesCounter.class, seriesCounter).orElse(SeriesCounter.SEPARATE)
-            == SeriesCounter.SHARED,
+        counter(),
         allowedSeries == null ? List.of() : allowedSeries.stream().distinct().toList(),
         lengthLimit(errors));
   }
@@ -195,6 +192,10 @@ public record RuleRequest(
   /**
    * Returns the maximum length, or 0 if it is omitted. Like the other numbers, it may be a string.
    */
+  private SeriesCounter counter() {
+    return ApiNames.find(SeriesCounter.class, seriesCounter).orElse(SeriesCounter.SEPARATE);
+  }
+
   private int lengthLimit(FieldErrors errors) {
     if (maxLength == null) {
       return 0;

@@ -32,7 +32,7 @@ public record SeriesPage(List<ListedSeries> series, @Nullable String nextPageTok
       @LongAsString @Nullable Long highWaterMark) {
 
     /** Converts the node's result. */
-    public static ListedSeries of(LineService.UsedSeries series) {
+    static ListedSeries of(LineService.UsedSeries series) {
       return series
           .latest()
           .map(end ->
@@ -40,6 +40,12 @@ public record SeriesPage(List<ListedSeries> series, @Nullable String nextPageTok
                   series.name(), end.period(), end.lastId(), end.nextId(), end.highWaterMark()))
           .orElseGet(() -> new ListedSeries(series.name(), null, null, null, null));
     }
+  }
+
+  /** Converts the node's result. */
+  public static SeriesPage of(io.tidemark.node.register.line.Page<LineService.UsedSeries> page) {
+    return new SeriesPage(
+        page.items().stream().map(ListedSeries::of).toList(), page.nextPageToken().orElse(null));
   }
 
   @Override

@@ -24,6 +24,7 @@ import org.jspecify.annotations.Nullable;
 final class Summaries {
 
   private static final int LISTED_MAX = 5;
+  private static final String AMBIGUOUS = "Several layouts fit, so give the namespace to be sure. ";
 
   private Summaries() {}
 
@@ -33,6 +34,9 @@ final class Summaries {
           case Match.OfDocument found ->
               document(Document.of(found.document()), found.document().transaction());
           case Match.OfNumber found -> number(found.namespace(), found.number());
+          case Match.OfId found
+              when found.reading().meant() instanceof Reading.Timestamp timestamp ->
+              timestamp(timestamp, found.isAmbiguous());
           case Match.OfId found ->
               found.reading().meant() instanceof Reading.Snowflake snowflake
                   ? snowflake(snowflake, found.isAmbiguous())
@@ -115,10 +119,17 @@ final class Summaries {
             : "No node is known to have had its worker number at its time";
     return "%sThe text is a %s in the %s. %s"
         .formatted(
-            isAmbiguous ? "Several layouts fit, so give the namespace to be sure. " : "",
+            isAmbiguous ? AMBIGUOUS : "",
             ApiNames.of(id.kind()),
             namespaces.isEmpty() ? "default layout" : "layout of " + list(namespaces),
             worker);
+  }
+
+  private static String timestamp(Reading.Timestamp id, boolean isAmbiguous) {
+    return "%sThe text is a timestamp that may be from %s. No document is on record for it"
+        .formatted(
+            isAmbiguous ? AMBIGUOUS : "",
+            list(id.namespaces().stream().map(NamespaceName::value).toList()));
   }
 
   private static String id(IdReading id) {

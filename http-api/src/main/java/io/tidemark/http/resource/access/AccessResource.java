@@ -15,6 +15,7 @@ import io.tidemark.access.Permission;
 import io.tidemark.core.value.NamespaceName;
 import io.tidemark.http.annotation.Cost;
 import io.tidemark.http.annotation.Errors;
+import io.tidemark.http.annotation.Idempotent;
 import io.tidemark.http.annotation.Irreversible;
 import io.tidemark.http.annotation.PublicRoute;
 import io.tidemark.http.annotation.RequiresPermission;
@@ -62,6 +63,7 @@ final class AccessResource {
 
   /** Check whether a key has a permission. */
   @Post("/check")
+  @Idempotent
   @Cost(Cost.Size.SMALL)
   @RequiresPermission(Permission.AUDIT)
   @Errors(Code.KEY_NOT_FOUND)

@@ -3,6 +3,7 @@ package io.tidemark.http.resource.access;
 import io.micronaut.http.HttpResponse;
 import io.micronaut.http.HttpStatus;
 import io.micronaut.http.MediaType;
+import io.micronaut.http.MutableHttpResponse;
 import io.micronaut.http.annotation.Body;
 import io.micronaut.http.annotation.Controller;
 import io.micronaut.http.annotation.Delete;
@@ -17,7 +18,10 @@ import io.tidemark.access.Permission;
 import io.tidemark.core.access.ApiKeyRecord;
 import io.tidemark.http.annotation.Cost;
 import io.tidemark.http.annotation.Errors;
+import io.tidemark.http.annotation.Honours;
+import io.tidemark.http.annotation.Honours.Guard;
 import io.tidemark.http.annotation.Irreversible;
+import io.tidemark.http.annotation.MayReplay;
 import io.tidemark.http.annotation.RequiresPermission;
 import io.tidemark.http.api.access.Key;
 import io.tidemark.http.api.access.KeyPage;
@@ -25,10 +29,12 @@ import io.tidemark.http.api.access.KeyRequest;
 import io.tidemark.http.api.access.RevokedKey;
 import io.tidemark.http.api.access.RotateRequest;
 import io.tidemark.http.edge.Exchange;
+import io.tidemark.http.edge.IdempotencyKey;
 import io.tidemark.http.problem.HttpProblems;
 import io.tidemark.http.resource.Services;
 import io.tidemark.node.access.AccessControlService;
 import io.tidemark.node.access.AccessControlService.Issued;
+import io.tidemark.node.service.Idempotency;
 import io.tidemark.node.service.request.DurationText;
 import io.tidemark.node.service.request.Problem.Code;
 import jakarta.validation.constraints.Max;
@@ -93,7 +99,9 @@ final class ApiKeysResource {
   @Cost(Cost.Size.SMALL)
   @RequiresPermission(Permission.KEYS)
   @Status(HttpStatus.CREATED)
-  @Errors(Code.TENANT_NOT_FOUND)
+  @Honours(Guard.IDEMPOTENCY_KEY)
+  @MayReplay
+  @Errors({Code.TENANT_NOT_FOUND, Code.IDEMPOTENCY_KEY_REUSED})
   HttpResponse<Key> createKey(Exchange exchange, @Body KeyRequest body) {
     Issued issued =
         access()
@@ -103,9 +111,10 @@ final class ApiKeysResource {
                 body.toGrants(),
                 body.toNetworks(),
                 body.toIdsPerSecond(),
-                DurationText.duration(body.expiresIn()));
-    return HttpResponse.created(
-        Key.withSecret(issued, access().missingNamespaces(issued.record())));
+                DurationText.duration(body.expiresIn()),
+                idempotencyKey(exchange));
+    Key key = Key.withSecret(issued, access().missingNamespaces(issued.record()));
+    return marked(HttpResponse.created(key), issued);
   }
 
   /** Get an API key's metadata. */
@@ -143,17 +152,33 @@ final class ApiKeysResource {
   @Post("/{id}/rotate")
   @Cost(Cost.Size.SMALL)
   @RequiresPermission(Permission.KEYS)
-  @Errors({Code.KEY_NOT_FOUND, Code.KEY_EXPIRED})
+  @Honours(Guard.IDEMPOTENCY_KEY)
+  @MayReplay
+  @Errors({Code.KEY_NOT_FOUND, Code.KEY_EXPIRED, Code.LAST_ROOT_KEY, Code.IDEMPOTENCY_KEY_REUSED})
   @Irreversible("the former secret stops working after the overlap, or at once without one")
-  Key rotateKey(
+  HttpResponse<Key> rotateKey(
       Exchange exchange,
       @PathVariable String id,
       @QueryValue(value = "dry_run", defaultValue = "false") boolean dryRun,
       @Body RotateRequest body) {
     Duration overlap = DurationText.duration(body.overlap()).orElse(Duration.ZERO);
-    var issued =
-        services.change(exchange, dryRun, context -> access().rotateKey(context, id(id), overlap));
-    return dryRun ? described(issued.record()) : Key.withSecret(issued);
+    String once = idempotencyKey(exchange);
+    Issued issued =
+        services.change(
+            exchange, dryRun, context -> access().rotateKey(context, id(id), overlap, once));
+    Key key = dryRun ? described(issued.record()) : Key.withSecret(issued);
+    return marked(HttpResponse.ok(key), issued);
+  }
+
+  private static @Nullable String idempotencyKey(Exchange exchange) {
+    Idempotency.ByKey key = IdempotencyKey.of(exchange.getHeaders().getAll(IdempotencyKey.NAME));
+    return key == null ? null : key.key();
+  }
+
+  private static HttpResponse<Key> marked(MutableHttpResponse<Key> response, Issued issued) {
+    return issued.replayed()
+        ? response.header(IdempotencyKey.REPLAYED.toString(), "true")
+        : response;
   }
 
   private Key described(ApiKeyRecord key) {

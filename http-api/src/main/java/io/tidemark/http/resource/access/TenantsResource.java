@@ -1,8 +1,10 @@
 package io.tidemark.http.resource.access;
 
+import io.micronaut.http.HttpHeaders;
 import io.micronaut.http.HttpResponse;
 import io.micronaut.http.HttpStatus;
 import io.micronaut.http.MediaType;
+import io.micronaut.http.MutableHttpResponse;
 import io.micronaut.http.annotation.Body;
 import io.micronaut.http.annotation.Controller;
 import io.micronaut.http.annotation.Delete;
@@ -11,16 +13,24 @@ import io.micronaut.http.annotation.PathVariable;
 import io.micronaut.http.annotation.Post;
 import io.micronaut.http.annotation.Put;
 import io.micronaut.http.annotation.QueryValue;
+import io.swagger.v3.oas.annotations.headers.Header;
 import io.swagger.v3.oas.annotations.media.Content;
 import io.swagger.v3.oas.annotations.media.Schema;
 import io.swagger.v3.oas.annotations.parameters.RequestBody;
+import io.swagger.v3.oas.annotations.responses.ApiResponse;
 import io.swagger.v3.oas.annotations.tags.Tag;
 import io.tidemark.access.Permission;
+import io.tidemark.core.access.Fingerprints;
 import io.tidemark.core.access.TenantLimits;
+import io.tidemark.core.access.TenantRecord;
 import io.tidemark.core.namespace.NamespaceRecord;
+import io.tidemark.core.value.Precondition;
 import io.tidemark.core.value.TenantId;
 import io.tidemark.http.annotation.Cost;
 import io.tidemark.http.annotation.Errors;
+import io.tidemark.http.annotation.Honours;
+import io.tidemark.http.annotation.Honours.Guard;
+import io.tidemark.http.annotation.Idempotent;
 import io.tidemark.http.annotation.Irreversible;
 import io.tidemark.http.annotation.MayCreate;
 import io.tidemark.http.annotation.RequiresPermission;
@@ -31,6 +41,7 @@ import io.tidemark.http.api.access.TenantList;
 import io.tidemark.http.api.access.TenantRequest;
 import io.tidemark.http.edge.EmptyBody;
 import io.tidemark.http.edge.Exchange;
+import io.tidemark.http.edge.Preconditions;
 import io.tidemark.http.edge.Requests;
 import io.tidemark.http.resource.Services;
 import io.tidemark.node.access.AccessControlService.Changed;
@@ -51,6 +62,8 @@ import org.jspecify.annotations.Nullable;
 @Controller(value = "/v1/tenants", consumes = MediaType.ALL, produces = MediaType.ALL)
 @Tag(name = "Access")
 final class TenantsResource {
+
+  private static final String ETAG = "Identifies the settings, for `If-Match`";
 
   private final Services services;
 
@@ -97,17 +110,29 @@ final class TenantsResource {
   @Cost(Cost.Size.SMALL)
   @RequiresPermission(Permission.ROOT)
   @Errors(Code.TENANT_NOT_FOUND)
-  Tenant getTenant(
+  @ApiResponse(
+      responseCode = "200",
+      headers = @Header(name = "ETag", description = ETAG, schema = @Schema(type = "string")))
+  HttpResponse<Tenant> getTenant(
       @PathVariable String tenant,
       @QueryValue(value = "include_deleted", defaultValue = "false") boolean includeDeleted) {
-    return Tenant.of(service().tenant(name(tenant), includeDeleted));
+    TenantStatus status = service().tenant(name(tenant), includeDeleted);
+    MutableHttpResponse<Tenant> response = HttpResponse.ok(Tenant.of(status));
+    return TenantState.LIVE.contains(status.state())
+        ? withEtag(response, status.record())
+        : response;
   }
 
   /** Create a tenant or change its quotas. An omitted quota stays, and null removes it. */
   @Put("/{tenant}")
   @Cost(Cost.Size.SMALL)
   @RequiresPermission(Permission.ROOT)
+  @Honours({Guard.IF_MATCH, Guard.IF_NONE_MATCH})
+  @ApiResponse(
+      responseCode = "200",
+      headers = @Header(name = "ETag", description = ETAG, schema = @Schema(type = "string")))
   @MayCreate
+  @Errors({Code.PRECONDITION_FAILED, Code.UNKNOWN_FEATURE})
   @RequestBody(content = @Content(schema = @Schema(implementation = TenantRequest.class)))
   HttpResponse<Tenant> putTenant(
       Exchange exchange, @PathVariable String tenant, @Body byte[] body) {
@@ -117,9 +142,13 @@ final class TenantsResource {
     TenantChange change =
         service()
             .putTenant(
-                exchange.context(), name, limits, TenantRequest.omitted(Requests.fields(body)));
-    return HttpResponse.status(change.created() ? HttpStatus.CREATED : HttpStatus.OK)
-        .body(Tenant.of(change, limits));
+                exchange.context(),
+                name,
+                limits,
+                TenantRequest.omitted(Requests.fields(body)),
+                precondition(exchange, name));
+    HttpStatus status = change.created() ? HttpStatus.CREATED : HttpStatus.OK;
+    return withEtag(HttpResponse.status(status).body(Tenant.of(change, limits)), change.tenant());
   }
 
   /**
@@ -130,7 +159,13 @@ final class TenantsResource {
   @Delete("/{tenant}")
   @Cost(Cost.Size.SMALL)
   @RequiresPermission(Permission.ROOT)
-  @Errors({Code.TENANT_NOT_FOUND, Code.TENANT_IN_USE})
+  @Honours({Guard.IF_MATCH, Guard.IF_NONE_MATCH})
+  @Errors({
+    Code.TENANT_NOT_FOUND,
+    Code.TENANT_IN_USE,
+    Code.PRECONDITION_FAILED,
+    Code.UNKNOWN_FEATURE
+  })
   @Irreversible(
       "the tenant's destinations and token issuers are removed, and undeleting it doesn't bring"
           + " them back")
@@ -138,8 +173,11 @@ final class TenantsResource {
       Exchange exchange,
       @PathVariable String tenant,
       @QueryValue(value = "dry_run", defaultValue = "false") boolean dryRun) {
+    TenantId name = name(tenant);
+    Precondition precondition = precondition(exchange, name);
     Changed<TenantId> deleted =
-        services.change(exchange, dryRun, context -> service().deleteTenant(context, name(tenant)));
+        services.change(
+            exchange, dryRun, context -> service().deleteTenant(context, name, precondition));
     return Conversions.deleted(deleted.value().value(), deleted.inForce());
   }
 
@@ -150,6 +188,7 @@ final class TenantsResource {
    * transactions can finish.
    */
   @Post("/{tenant}/suspend")
+  @Idempotent
   @Cost(Cost.Size.SMALL)
   @RequiresPermission(Permission.ROOT)
   @EmptyBody
@@ -160,6 +199,7 @@ final class TenantsResource {
 
   /** Resume a suspended tenant. */
   @Post("/{tenant}/resume")
+  @Idempotent
   @Cost(Cost.Size.SMALL)
   @RequiresPermission(Permission.ROOT)
   @EmptyBody
@@ -174,6 +214,7 @@ final class TenantsResource {
    * <p>It is active again, without keys, token issuers or destinations.
    */
   @Post("/{tenant}/undelete")
+  @Idempotent
   @Cost(Cost.Size.SMALL)
   @RequiresPermission(Permission.ROOT)
   @EmptyBody
@@ -194,6 +235,7 @@ final class TenantsResource {
    * @param dryRun whether to only check the request
    */
   @Post("/{tenant}/purge")
+  @Idempotent
   @Cost(Cost.Size.SMALL)
   @RequiresPermission(Permission.ROOT)
   @EmptyBody
@@ -210,6 +252,15 @@ final class TenantsResource {
   /** A page token is the last name of the previous page. */
   static @Nullable TenantId after(@Nullable String pageToken) {
     return pageToken == null ? null : Requests.tenant("page_token", pageToken);
+  }
+
+  private Precondition precondition(Exchange exchange, TenantId name) {
+    return Preconditions.of(exchange).narrow(() -> service().fingerprint(name));
+  }
+
+  private static HttpResponse<Tenant> withEtag(
+      MutableHttpResponse<Tenant> response, TenantRecord tenant) {
+    return response.header(HttpHeaders.ETAG, Preconditions.tag(Fingerprints.of(tenant)));
   }
 
   private TenantService service() {

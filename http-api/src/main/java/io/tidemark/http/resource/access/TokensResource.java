@@ -12,6 +12,7 @@ import io.swagger.v3.oas.annotations.security.SecurityRequirement;
 import io.swagger.v3.oas.annotations.tags.Tag;
 import io.tidemark.http.annotation.Cost;
 import io.tidemark.http.annotation.Errors;
+import io.tidemark.http.annotation.Idempotent;
 import io.tidemark.http.annotation.PublicRoute;
 import io.tidemark.http.api.access.KeySet;
 import io.tidemark.http.api.access.Token;
@@ -42,6 +43,7 @@ final class TokensResource {
 
   /** Exchange an API key for a short-lived JWT. */
   @Post("/v1/tokens")
+  @Idempotent
   @Cost(Cost.Size.SMALL)
   @PublicRoute // The service accepts any valid key, because the token grants no more than the key.
   @SecurityRequirement(name = "bearer")

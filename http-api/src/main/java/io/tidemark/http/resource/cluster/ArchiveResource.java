@@ -10,6 +10,7 @@ import io.tidemark.access.Permission;
 import io.tidemark.core.archive.ArchiveMode;
 import io.tidemark.http.annotation.Cost;
 import io.tidemark.http.annotation.Errors;
+import io.tidemark.http.annotation.Idempotent;
 import io.tidemark.http.annotation.RequiresPermission;
 import io.tidemark.http.api.archive.ArchiveModeRequest;
 import io.tidemark.http.api.archive.ArchiveReport;
@@ -45,6 +46,7 @@ final class ArchiveResource {
    * the request until it is restorable in the requested mode.
    */
   @Post("/enable")
+  @Idempotent
   @Cost(Cost.Size.SMALL)
   @RequiresPermission(Permission.OPERATE)
   @Errors({Code.UNKNOWN_FEATURE, Code.ARCHIVE_CONFLICT, Code.PRECONDITION_FAILED})
@@ -55,6 +57,7 @@ final class ArchiveResource {
 
   /** Change the archive's mode. Leaving sync mode is pending until the archive knows of it. */
   @Post("/mode")
+  @Idempotent
   @Cost(Cost.Size.SMALL)
   @RequiresPermission(Permission.OPERATE)
   @Errors({Code.ARCHIVE_CONFLICT, Code.PRECONDITION_FAILED})
@@ -67,6 +70,7 @@ final class ArchiveResource {
    * Disable the archive, and keep its objects. The change is pending until the archive knows of it.
    */
   @Post("/disable")
+  @Idempotent
   @Cost(Cost.Size.SMALL)
   @RequiresPermission(Permission.OPERATE)
   ArchiveReport disableArchive(Exchange exchange, @Body DisableArchiveRequest request) {

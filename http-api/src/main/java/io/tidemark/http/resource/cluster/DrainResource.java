@@ -10,6 +10,7 @@ import io.tidemark.access.Permission;
 import io.tidemark.core.value.NodeName;
 import io.tidemark.http.annotation.Cost;
 import io.tidemark.http.annotation.Errors;
+import io.tidemark.http.annotation.Idempotent;
 import io.tidemark.http.annotation.RequiresPermission;
 import io.tidemark.http.api.cluster.DrainRequest;
 import io.tidemark.http.api.cluster.DrainState;
@@ -34,6 +35,7 @@ final class DrainResource {
 
   /** Drain a member. */
   @Post("/drain")
+  @Idempotent
   @Cost(Cost.Size.SMALL)
   @RequiresPermission(Permission.OPERATE)
   @Errors({Code.MEMBER_NOT_FOUND, Code.LAST_SERVING_MEMBER})
@@ -43,6 +45,7 @@ final class DrainResource {
 
   /** Return a drained member to service. */
   @Post("/undrain")
+  @Idempotent
   @Cost(Cost.Size.SMALL)
   @RequiresPermission(Permission.OPERATE)
   @EmptyBody

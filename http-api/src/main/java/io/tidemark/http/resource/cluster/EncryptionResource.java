@@ -9,6 +9,7 @@ import io.swagger.v3.oas.annotations.tags.Tag;
 import io.tidemark.access.Permission;
 import io.tidemark.http.annotation.Cost;
 import io.tidemark.http.annotation.Errors;
+import io.tidemark.http.annotation.Idempotent;
 import io.tidemark.http.annotation.Irreversible;
 import io.tidemark.http.annotation.RequiresPermission;
 import io.tidemark.http.api.cluster.EncryptionStatus;
@@ -41,6 +42,7 @@ final class EncryptionResource {
 
   /** Enable encryption at rest. The members then encrypt their files in the background. */
   @Post("/enable")
+  @Idempotent
   @Cost(Cost.Size.SMALL)
   @RequiresPermission(Permission.OPERATE)
   @EmptyBody

@@ -12,6 +12,7 @@ import io.swagger.v3.oas.annotations.tags.Tag;
 import io.tidemark.access.Permission;
 import io.tidemark.core.limit.LimitCommand;
 import io.tidemark.http.annotation.Cost;
+import io.tidemark.http.annotation.Idempotent;
 import io.tidemark.http.annotation.RequiresPermission;
 import io.tidemark.http.api.cluster.LimitsReport;
 import io.tidemark.http.api.cluster.LimitsRequest;
@@ -39,6 +40,7 @@ final class LimitsResource {
 
   /** Change the limits of documents, transactions or idempotency records. */
   @Patch
+  @Idempotent
   @Cost(Cost.Size.SMALL)
   @RequiresPermission(Permission.OPERATE)
   LimitsReport setLimits(Exchange exchange, @Body LimitsRequest body) {

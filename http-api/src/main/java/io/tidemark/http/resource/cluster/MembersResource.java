@@ -19,6 +19,7 @@ import io.tidemark.core.value.NodeName;
 import io.tidemark.http.annotation.Confidential;
 import io.tidemark.http.annotation.Cost;
 import io.tidemark.http.annotation.Errors;
+import io.tidemark.http.annotation.Idempotent;
 import io.tidemark.http.annotation.RequiresPermission;
 import io.tidemark.http.api.cluster.AddRequest;
 import io.tidemark.http.api.cluster.MemberChangeResponse;
@@ -65,6 +66,7 @@ final class MembersResource {
 
   /** Add a node that is waiting to join. */
   @Post
+  @Idempotent
   @Cost(Cost.Size.SMALL)
   @RequiresPermission(Permission.OPERATE)
   HttpResponse<MemberChangeResponse> addMember(
@@ -80,6 +82,7 @@ final class MembersResource {
 
   /** Promote a listener to voter. */
   @Post("/{name}/promote")
+  @Idempotent
   @Cost(Cost.Size.SMALL)
   @RequiresPermission(Permission.OPERATE)
   @EmptyBody
@@ -94,6 +97,7 @@ final class MembersResource {
 
   /** Replace a voter with another node. */
   @Post("/{name}/replace")
+  @Idempotent
   @Cost(Cost.Size.SMALL)
   @RequiresPermission(Permission.OPERATE)
   HttpResponse<MemberChangeResponse> replaceMember(

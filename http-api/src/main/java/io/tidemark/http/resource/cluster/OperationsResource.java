@@ -9,6 +9,7 @@ import io.tidemark.access.Permission;
 import io.tidemark.core.value.NodeName;
 import io.tidemark.http.annotation.Cost;
 import io.tidemark.http.annotation.Errors;
+import io.tidemark.http.annotation.Idempotent;
 import io.tidemark.http.annotation.RequiresPermission;
 import io.tidemark.http.api.cluster.CommittedEntry;
 import io.tidemark.http.api.cluster.Transfer;
@@ -32,6 +33,7 @@ final class OperationsResource {
 
   /** Commit a no-op log entry. */
   @Post("/commit")
+  @Idempotent
   @Cost(Cost.Size.SMALL)
   @RequiresPermission(Permission.MONITOR)
   @EmptyBody

@@ -11,6 +11,7 @@ import io.tidemark.core.restore.RestoreCommand.ResumeMatching;
 import io.tidemark.core.value.FieldFault;
 import io.tidemark.http.annotation.Cost;
 import io.tidemark.http.annotation.Errors;
+import io.tidemark.http.annotation.Idempotent;
 import io.tidemark.http.annotation.Irreversible;
 import io.tidemark.http.annotation.RequiresPermission;
 import io.tidemark.http.api.namespace.ResumeMatchingRequest;
@@ -39,6 +40,7 @@ final class ResumeResource {
    * keys and transactions again.
    */
   @Post
+  @Idempotent
   @Cost(Cost.Size.LARGE)
   @RequiresPermission(Permission.ROOT)
   @Errors({Code.SEQUENCE_EXHAUSTED, Code.LIMIT_REACHED, Code.UNKNOWN_FEATURE})

@@ -15,6 +15,7 @@ import io.tidemark.access.Permission;
 import io.tidemark.core.value.NodeName;
 import io.tidemark.http.annotation.Cost;
 import io.tidemark.http.annotation.Errors;
+import io.tidemark.http.annotation.Idempotent;
 import io.tidemark.http.annotation.RequiresPermission;
 import io.tidemark.http.api.cluster.Snapshot;
 import io.tidemark.http.edge.EmptyBody;
@@ -67,6 +68,7 @@ final class SnapshotResource {
 
   /** Make a member take a local snapshot. */
   @Post("/v1/cluster/members/{name}/snapshot")
+  @Idempotent
   @Cost(Cost.Size.SMALL)
   @RequiresPermission(Permission.OPERATE)
   @EmptyBody

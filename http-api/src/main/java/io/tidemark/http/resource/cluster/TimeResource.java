@@ -11,6 +11,7 @@ import io.tidemark.access.Permission;
 import io.tidemark.core.time.TimeCommand;
 import io.tidemark.http.annotation.Cost;
 import io.tidemark.http.annotation.Errors;
+import io.tidemark.http.annotation.Idempotent;
 import io.tidemark.http.annotation.Irreversible;
 import io.tidemark.http.annotation.RequiresPermission;
 import io.tidemark.http.api.cluster.AcceptTimeRequest;
@@ -41,6 +42,7 @@ final class TimeResource {
 
   /** Change the step limit of replicated time. */
   @Patch
+  @Idempotent
   @Cost(Cost.Size.SMALL)
   @RequiresPermission(Permission.OPERATE)
   @Errors({Code.UNKNOWN_FEATURE, Code.TIME_HELD})
@@ -50,6 +52,7 @@ final class TimeResource {
 
   /** Accept a held step of replicated time. This can't be undone. */
   @Post("/accept")
+  @Idempotent
   @Cost(Cost.Size.SMALL)
   @RequiresPermission(Permission.OPERATE)
   @Errors({Code.UNKNOWN_FEATURE, Code.PRECONDITION_FAILED})

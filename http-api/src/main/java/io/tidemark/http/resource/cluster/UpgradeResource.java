@@ -8,6 +8,7 @@ import io.swagger.v3.oas.annotations.tags.Tag;
 import io.tidemark.access.Permission;
 import io.tidemark.http.annotation.Cost;
 import io.tidemark.http.annotation.Errors;
+import io.tidemark.http.annotation.Idempotent;
 import io.tidemark.http.annotation.Irreversible;
 import io.tidemark.http.annotation.RequiresPermission;
 import io.tidemark.http.api.cluster.FinishedUpgrade;
@@ -38,6 +39,7 @@ final class UpgradeResource {
 
   /** Finish an upgrade. This raises the feature level, after which a rollback is impossible. */
   @Post("/finish")
+  @Idempotent
   @Cost(Cost.Size.SMALL)
   @RequiresPermission(Permission.OPERATE)
   @EmptyBody

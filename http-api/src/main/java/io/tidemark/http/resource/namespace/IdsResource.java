@@ -13,6 +13,7 @@ import io.tidemark.access.Permission;
 import io.tidemark.core.value.NamespaceName;
 import io.tidemark.http.annotation.Cost;
 import io.tidemark.http.annotation.Errors;
+import io.tidemark.http.annotation.Idempotent;
 import io.tidemark.http.annotation.RequiresPermission;
 import io.tidemark.http.api.id.DecodeRequest;
 import io.tidemark.http.api.id.DecodedId;
@@ -57,6 +58,7 @@ final class IdsResource {
 
   /** Decode an ID that can't be sent in a path. */
   @Post("/decode")
+  @Idempotent
   @Cost(Cost.Size.SMALL)
   @RequiresPermission(Permission.READ)
   @Errors({Code.NAMESPACE_NOT_FOUND, Code.ID_INVALID})

@@ -9,14 +9,15 @@ import io.micronaut.http.annotation.Get;
 import io.micronaut.http.annotation.PathVariable;
 import io.micronaut.http.annotation.Post;
 import io.micronaut.http.annotation.QueryValue;
-import io.swagger.v3.oas.annotations.Parameter;
-import io.swagger.v3.oas.annotations.enums.ParameterIn;
 import io.swagger.v3.oas.annotations.tags.Tag;
 import io.tidemark.access.Permission;
 import io.tidemark.core.namespace.KeySpelling;
 import io.tidemark.core.value.NamespaceName;
 import io.tidemark.http.annotation.Cost;
 import io.tidemark.http.annotation.Errors;
+import io.tidemark.http.annotation.Honours;
+import io.tidemark.http.annotation.Honours.Guard;
+import io.tidemark.http.annotation.Idempotent;
 import io.tidemark.http.annotation.Irreversible;
 import io.tidemark.http.annotation.MayReplay;
 import io.tidemark.http.annotation.RequiresPermission;
@@ -121,10 +122,7 @@ final class MarksResource {
   @Post("/{name}/raise")
   @Cost(Cost.Size.SMALL)
   @RequiresPermission(Permission.MANAGE)
-  @Parameter(
-      name = "Idempotency-Key",
-      in = ParameterIn.HEADER,
-      description = "a random key that makes the request idempotent")
+  @Honours(Guard.IDEMPOTENCY_KEY)
   @MayReplay
   @Errors({
     Code.NAMESPACE_NOT_FOUND,
@@ -171,6 +169,7 @@ final class MarksResource {
 
   /** Continue after the last ID of another system. Affects only that ID's period and series. */
   @Post("/{name}/continue")
+  @Idempotent
   @Cost(Cost.Size.SMALL)
   @RequiresPermission(Permission.MANAGE)
   @Errors({
@@ -223,6 +222,7 @@ final class MarksResource {
 
   /** Resume a namespace that a restore put on hold. */
   @Post("/{name}/resume")
+  @Idempotent
   @Cost(Cost.Size.LARGE)
   @RequiresPermission(Permission.MANAGE)
   @Errors({
@@ -231,6 +231,7 @@ final class MarksResource {
     Code.TRANSACTIONS_OPEN,
     Code.WRONG_KIND,
     Code.RULE_INVALID,
+    Code.NAMESPACE_HELD,
     Code.LIMIT_REACHED
   })
   @Irreversible("the hold can't be put back, and the counters never move back")
@@ -238,8 +239,10 @@ final class MarksResource {
     NamespaceName namespace = Requests.namespace(name);
     List<String> after = Objects.requireNonNullElse(body.after(), List.of());
     boolean dryRun = Boolean.TRUE.equals(body.dryRun());
-    return new Resumed(
-        name, dryRun, LineEnd.of(marks().resume(exchange.context(), namespace, after, dryRun)));
+    boolean nothingElse = Boolean.TRUE.equals(body.nothingElseIssued());
+    List<MarkService.LineEnd> lines =
+        marks().resume(exchange.context(), namespace, after, nothingElse, dryRun);
+    return new Resumed(name, dryRun, LineEnd.of(lines));
   }
 
   private MarkService marks() {

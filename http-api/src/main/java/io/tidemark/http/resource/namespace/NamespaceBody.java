@@ -4,6 +4,7 @@ import io.tidemark.core.namespace.Closing;
 import io.tidemark.core.namespace.Kind;
 import io.tidemark.core.namespace.NamespaceRecord;
 import io.tidemark.core.namespace.NamespaceRule;
+import io.tidemark.core.namespace.Numbering;
 import io.tidemark.core.namespace.SequenceMode;
 import io.tidemark.core.namespace.SequenceRule;
 import io.tidemark.core.value.NamespaceName;
@@ -57,7 +58,10 @@ record NamespaceBody(NamespaceRule rule, boolean neverIssued) {
     }
     NamespaceRule plain =
         NamespaceRule.of(
-            SequenceRule.DEFAULT.withMode(sequence.mode()).withStart(sequence.start()));
+            SequenceRule.DEFAULT
+                .withMode(sequence.mode())
+                .withStart(sequence.start())
+                .withNumbering(new Numbering(0, false, sequence.numbering().seriesCounter())));
     return omitted.containsAll(EnumSet.complementOf(EnumSet.of(Safeguard.START)))
         && rule.equals(plain.withDescription(rule.description()));
   }

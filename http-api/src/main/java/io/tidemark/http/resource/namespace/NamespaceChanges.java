@@ -1,11 +1,10 @@
 package io.tidemark.http.resource.namespace;
 
-import io.micronaut.http.HttpHeaders;
 import io.tidemark.core.namespace.NamespaceRecord;
 import io.tidemark.core.namespace.NamespaceRules;
-import io.tidemark.core.namespace.Precondition;
 import io.tidemark.core.value.FieldFault;
 import io.tidemark.core.value.NamespaceName;
+import io.tidemark.core.value.Precondition;
 import io.tidemark.http.api.namespace.Namespace;
 import io.tidemark.http.edge.Exchange;
 import io.tidemark.http.edge.Preconditions;
@@ -86,7 +85,7 @@ final class NamespaceChanges {
   /** Updates a namespace with compare-and-set, so that no concurrent change is lost. */
   Change revise(
       Exchange exchange, NamespaceName name, NamespaceService.Options options, Revision revision) {
-    Preconditions conditions = conditions(exchange);
+    Preconditions conditions = Preconditions.of(exchange);
     for (int attempt = 1; ; attempt++) {
       Optional<NamespaceRecord> stored = stored(exchange, name);
       requireMet(conditions, name, stored);
@@ -105,33 +104,16 @@ final class NamespaceChanges {
     }
   }
 
-  /**
-   * Returns the precondition of a change. If the request accepts several generations, this picks
-   * the current one, so that the change remains a compare-and-set and fails if the namespace
-   * changes after this read.
-   */
+  /** Returns the precondition of a change. */
   Precondition precondition(Exchange exchange, NamespaceName name) {
-    Preconditions conditions = conditions(exchange);
-    return switch (conditions) {
-      case Preconditions.One(Precondition precondition) -> precondition;
-      case Preconditions.OneOf _ -> {
-        Optional<NamespaceRecord> stored = stored(exchange, name);
-        requireMet(conditions, name, stored);
-        yield new Precondition.AtGeneration(stored.orElseThrow().generation());
-      }
-    };
+    return Preconditions.of(exchange)
+        .narrow(() -> stored(exchange, name).map(NamespaceRecord::generation).orElse(0L));
   }
 
   /** Returns whether a PUT means to create the namespace, and not to replace it. */
   boolean onlyCreates(Exchange exchange, NamespaceName name, Precondition precondition) {
     return precondition instanceof Precondition.Absent
         || (precondition instanceof Precondition.None && stored(exchange, name).isEmpty());
-  }
-
-  private static Preconditions conditions(Exchange exchange) {
-    HttpHeaders headers = exchange.request().getHeaders();
-    return Preconditions.parse(
-        headers.getAll(HttpHeaders.IF_MATCH), headers.getAll(HttpHeaders.IF_NONE_MATCH));
   }
 
   private static void requireMet(

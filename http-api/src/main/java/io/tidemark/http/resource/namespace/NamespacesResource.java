@@ -13,8 +13,6 @@ import io.micronaut.http.annotation.PathVariable;
 import io.micronaut.http.annotation.Post;
 import io.micronaut.http.annotation.Put;
 import io.micronaut.http.annotation.QueryValue;
-import io.swagger.v3.oas.annotations.Parameter;
-import io.swagger.v3.oas.annotations.enums.ParameterIn;
 import io.swagger.v3.oas.annotations.headers.Header;
 import io.swagger.v3.oas.annotations.media.Content;
 import io.swagger.v3.oas.annotations.media.Schema;
@@ -24,10 +22,13 @@ import io.swagger.v3.oas.annotations.tags.Tag;
 import io.tidemark.access.Grants;
 import io.tidemark.access.Permission;
 import io.tidemark.core.namespace.KeySpelling;
-import io.tidemark.core.namespace.Precondition;
 import io.tidemark.core.value.NamespaceName;
+import io.tidemark.core.value.Precondition;
 import io.tidemark.http.annotation.Cost;
 import io.tidemark.http.annotation.Errors;
+import io.tidemark.http.annotation.Honours;
+import io.tidemark.http.annotation.Honours.Guard;
+import io.tidemark.http.annotation.Idempotent;
 import io.tidemark.http.annotation.MayCreate;
 import io.tidemark.http.annotation.RequiresPermission;
 import io.tidemark.http.api.Deleted;
@@ -37,6 +38,7 @@ import io.tidemark.http.api.namespace.Preview;
 import io.tidemark.http.api.namespace.RuleRequest;
 import io.tidemark.http.edge.EmptyBody;
 import io.tidemark.http.edge.Exchange;
+import io.tidemark.http.edge.Preconditions;
 import io.tidemark.http.edge.Requests;
 import io.tidemark.http.json.JsonFields;
 import io.tidemark.http.problem.HttpProblems;
@@ -68,8 +70,6 @@ import org.jspecify.annotations.Nullable;
 final class NamespacesResource {
 
   private static final String ETAG = "The generation, for `If-Match`";
-  private static final String IF_MATCH =
-      "apply the change only if the current `ETag` is one of these";
 
   private final Services services;
 
@@ -153,11 +153,7 @@ final class NamespacesResource {
   @Put("/{name}")
   @Cost(Cost.Size.SMALL)
   @RequiresPermission(value = Permission.MANAGE, or = Permission.CREATE)
-  @Parameter(name = "If-Match", in = ParameterIn.HEADER, description = IF_MATCH)
-  @Parameter(
-      name = "If-None-Match",
-      in = ParameterIn.HEADER,
-      description = "`*` to create the namespace only if it does not exist")
+  @Honours({Guard.IF_MATCH, Guard.IF_NONE_MATCH})
   @RequestBody(content = @Content(schema = @Schema(implementation = RuleRequest.class)))
   @ApiResponse(
       responseCode = "200",
@@ -197,6 +193,11 @@ final class NamespacesResource {
       if (onlyCounters) {
         services.require(exchange, Permission.MANAGE, namespace);
       }
+      if (JsonFields.isAbsent(body)) {
+        // An empty file or variable would otherwise fix the name's kind for good.
+        throw HttpProblems.invalid(
+            "body", "is empty; send a rule such as {\"kind\":\"sequence\"}, or {} for UUIDs");
+      }
       return changed(
           options,
           changes()
@@ -230,9 +231,10 @@ final class NamespacesResource {
    *     days
    */
   @Patch("/{name}")
+  @Idempotent
   @Cost(Cost.Size.SMALL)
   @RequiresPermission(Permission.MANAGE)
-  @Parameter(name = "If-Match", in = ParameterIn.HEADER, description = IF_MATCH)
+  @Honours({Guard.IF_MATCH, Guard.IF_NONE_MATCH})
   @RequestBody(content = @Content(schema = @Schema(implementation = RuleRequest.class)))
   @ApiResponse(
       responseCode = "200",
@@ -269,7 +271,7 @@ final class NamespacesResource {
   @Delete("/{name}")
   @Cost(Cost.Size.SMALL)
   @RequiresPermission(Permission.MANAGE)
-  @Parameter(name = "If-Match", in = ParameterIn.HEADER, description = IF_MATCH)
+  @Honours({Guard.IF_MATCH, Guard.IF_NONE_MATCH})
   @Errors({
     Code.NAMESPACE_NOT_FOUND,
     Code.NAMESPACE_PROTECTED,
@@ -294,6 +296,7 @@ final class NamespacesResource {
    * nothing changes.
    */
   @Post("/{name}/undelete")
+  @Idempotent
   @Cost(Cost.Size.SMALL)
   @RequiresPermission(Permission.MANAGE)
   @EmptyBody
@@ -315,6 +318,7 @@ final class NamespacesResource {
    * @param date the document date, such as 2026-11-30, by default today; also accepted in the body
    */
   @Post("/{name}/preview")
+  @Idempotent
   @Cost(Cost.Size.SMALL)
   @RequiresPermission(Permission.READ)
   @RequestBody(content = @Content(schema = @Schema(implementation = RuleRequest.class)))
@@ -404,7 +408,7 @@ final class NamespacesResource {
 
   private static HttpResponse<Namespace> withEtag(HttpStatus status, Namespace namespace) {
     return HttpResponse.status(status)
-        .header(HttpHeaders.ETAG, "\"" + namespace.generation() + "\"")
+        .header(HttpHeaders.ETAG, Preconditions.tag(namespace.generation()))
         .body(namespace);
   }
 }

@@ -16,6 +16,7 @@ import io.tidemark.access.Permission;
 import io.tidemark.core.value.NamespaceName;
 import io.tidemark.http.annotation.Cost;
 import io.tidemark.http.annotation.Errors;
+import io.tidemark.http.annotation.Idempotent;
 import io.tidemark.http.annotation.Irreversible;
 import io.tidemark.http.annotation.RequiresPermission;
 import io.tidemark.http.api.register.CancelRequest;
@@ -151,6 +152,7 @@ final class DocumentsResource {
    *     also needs the permission {@code read}
    */
   @Post("/{name}/documents/cancel")
+  @Idempotent
   @Cost(Cost.Size.SMALL)
   @RequiresPermission(Permission.ISSUE)
   @Errors({

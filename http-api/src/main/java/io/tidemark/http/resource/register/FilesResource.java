@@ -13,6 +13,7 @@ import io.tidemark.access.Permission;
 import io.tidemark.core.value.NamespaceName;
 import io.tidemark.http.annotation.Cost;
 import io.tidemark.http.annotation.Errors;
+import io.tidemark.http.annotation.Idempotent;
 import io.tidemark.http.annotation.RequiresPermission;
 import io.tidemark.http.api.file.FileImportReport;
 import io.tidemark.http.api.file.ReconciliationReport;
@@ -98,6 +99,7 @@ final class FilesResource {
    * @param dryRun whether to only check the file
    */
   @Post("/{name}/documents/import-file")
+  @Idempotent
   @Cost(Cost.Size.QUEUED)
   @RequiresPermission(Permission.MANAGE)
   @RequestBody(
@@ -182,6 +184,7 @@ final class FilesResource {
    * @param to the last document date, inclusive
    */
   @Post("/{name}/documents/reconcile")
+  @Idempotent
   @Cost(Cost.Size.QUEUED)
   @RequiresPermission(Permission.READ)
   @RequestBody(

@@ -16,6 +16,7 @@ import io.tidemark.access.Permission;
 import io.tidemark.core.value.NamespaceName;
 import io.tidemark.http.annotation.Cost;
 import io.tidemark.http.annotation.Errors;
+import io.tidemark.http.annotation.Idempotent;
 import io.tidemark.http.annotation.RequiresPermission;
 import io.tidemark.http.api.register.ExplainRequest;
 import io.tidemark.http.api.register.ExplainedGap;
@@ -124,6 +125,7 @@ final class GapsResource {
 
   /** Give a reason for skipped numbers. Repeatable; the numbers can still be imported. */
   @Post("/{name}/gaps/explain")
+  @Idempotent
   @Cost(Cost.Size.LARGE)
   @RequiresPermission(Permission.MANAGE)
   @Errors({

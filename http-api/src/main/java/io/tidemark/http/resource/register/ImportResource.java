@@ -10,6 +10,7 @@ import io.tidemark.access.Permission;
 import io.tidemark.core.value.NamespaceName;
 import io.tidemark.http.annotation.Cost;
 import io.tidemark.http.annotation.Errors;
+import io.tidemark.http.annotation.Idempotent;
 import io.tidemark.http.annotation.RequiresPermission;
 import io.tidemark.http.api.register.ImportRequest;
 import io.tidemark.http.api.register.ImportResult;
@@ -35,6 +36,7 @@ final class ImportResource {
 
   /** Import documents that another system numbered. Atomic, and safe to repeat. */
   @Post("/{name}/documents/import")
+  @Idempotent
   @Cost(Cost.Size.LARGE)
   @RequiresPermission(Permission.MANAGE)
   @Errors({

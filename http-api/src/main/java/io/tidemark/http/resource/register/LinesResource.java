@@ -14,7 +14,6 @@ import io.tidemark.http.annotation.RequiresPermission;
 import io.tidemark.http.api.register.PeriodPage;
 import io.tidemark.http.api.register.PeriodPage.ListedPeriod;
 import io.tidemark.http.api.register.SeriesPage;
-import io.tidemark.http.api.register.SeriesPage.ListedSeries;
 import io.tidemark.http.edge.Exchange;
 import io.tidemark.http.edge.Requests;
 import io.tidemark.http.resource.Services;
@@ -52,9 +51,8 @@ final class LinesResource {
       @QueryValue(defaultValue = "1000") @Min(1) @Max(LineService.PAGE_MAX) int limit,
       @QueryValue("page_token") @Nullable String pageToken) {
     NamespaceName namespace = Requests.namespace(name);
-    var page = lines().series(exchange.context(), namespace, limit, Optional.ofNullable(pageToken));
-    return new SeriesPage(
-        page.items().stream().map(ListedSeries::of).toList(), page.nextPageToken().orElse(null));
+    return SeriesPage.of(
+        lines().series(exchange.context(), namespace, limit, Optional.ofNullable(pageToken)));
   }
 
   /**

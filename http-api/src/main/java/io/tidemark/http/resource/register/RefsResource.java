@@ -14,6 +14,7 @@ import io.swagger.v3.oas.annotations.tags.Tag;
 import io.tidemark.access.Permission;
 import io.tidemark.http.annotation.Cost;
 import io.tidemark.http.annotation.Errors;
+import io.tidemark.http.annotation.Idempotent;
 import io.tidemark.http.annotation.Irreversible;
 import io.tidemark.http.annotation.RequiresPermission;
 import io.tidemark.http.api.register.Document;
@@ -65,6 +66,7 @@ final class RefsResource {
    * @param dryRun whether to only check the request
    */
   @Post("/{name}/refs/{+ref}/cancel")
+  @Idempotent
   @Cost(Cost.Size.SMALL)
   @RequiresPermission(Permission.ISSUE)
   @Parameter(

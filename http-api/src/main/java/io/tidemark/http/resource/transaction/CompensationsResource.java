@@ -11,6 +11,7 @@ import io.swagger.v3.oas.annotations.tags.Tag;
 import io.tidemark.access.Permission;
 import io.tidemark.http.annotation.Cost;
 import io.tidemark.http.annotation.Errors;
+import io.tidemark.http.annotation.Idempotent;
 import io.tidemark.http.annotation.Irreversible;
 import io.tidemark.http.annotation.RequiresPermission;
 import io.tidemark.http.api.transaction.CompensationPage;
@@ -100,6 +101,7 @@ final class CompensationsResource {
    * @param dryRun whether to only check the request
    */
   @Post("/{id}/dismiss")
+  @Idempotent
   @Cost(Cost.Size.SMALL)
   @RequiresPermission(Permission.MANAGE)
   @Errors({Code.COMPENSATION_NOT_FOUND, Code.COMPENSATION_CONFLICT})

@@ -21,6 +21,9 @@ import io.tidemark.core.transaction.TransactionState;
 import io.tidemark.core.value.NamespaceName;
 import io.tidemark.http.annotation.Cost;
 import io.tidemark.http.annotation.Errors;
+import io.tidemark.http.annotation.Honours;
+import io.tidemark.http.annotation.Honours.Guard;
+import io.tidemark.http.annotation.Idempotent;
 import io.tidemark.http.annotation.Irreversible;
 import io.tidemark.http.annotation.MayCreate;
 import io.tidemark.http.annotation.MayReplay;
@@ -98,11 +101,7 @@ final class TransactionsResource {
   @Post
   @Cost(Cost.Size.QUEUED)
   @RequiresPermission(Permission.ISSUE)
-  @Parameter(
-      name = "Idempotency-Key",
-      in = ParameterIn.HEADER,
-      description = "a random key that makes the request idempotent",
-      schema = @Schema(implementation = String.class))
+  @Honours(Guard.IDEMPOTENCY_KEY)
   @MayCreate
   @MayReplay
   @Errors({
@@ -171,6 +170,7 @@ final class TransactionsResource {
 
   /** Commit a transaction and get its numbers. */
   @Post("/{id}/commit")
+  @Idempotent
   @Cost(Cost.Size.QUEUED)
   @RequiresPermission(Permission.ISSUE)
   @MayReplay
@@ -198,6 +198,7 @@ final class TransactionsResource {
    * @param dryRun whether to only check the request
    */
   @Post("/{id}/void")
+  @Idempotent
   @Cost(Cost.Size.QUEUED)
   @RequiresPermission(Permission.ISSUE)
   @Parameter(
@@ -244,6 +245,7 @@ final class TransactionsResource {
    * @param dryRun whether to only check the request
    */
   @Post("/{id}/cancel")
+  @Idempotent
   @Cost(Cost.Size.QUEUED)
   @RequiresPermission(Permission.ISSUE)
   @MayReplay
@@ -268,6 +270,7 @@ final class TransactionsResource {
 
   /** Register how to undo a step, before performing it. */
   @Post("/{id}/compensations")
+  @Idempotent
   @Cost(Cost.Size.SMALL)
   @RequiresPermission(Permission.ISSUE)
   @MayCreate

@@ -169,6 +169,9 @@ public final class GuardedIssuing implements IdIssuing {
             ? name
             : null;
     Problem refusal = authorizer.refusal(caller, Permission.ISSUE, namespace);
+    if (refusal == null && request.creation() != null) {
+      refusal = authorizer.refusal(caller, Permission.CREATE, namespace);
+    }
     DocumentId corrects = request.corrects();
     return refusal != null || corrects == null
         ? refusal

@@ -1,8 +1,8 @@
 package io.tidemark.node.access.quota;
 
-import io.tidemark.access.AccessKeyId;
 import io.tidemark.clock.Ticker;
 import io.tidemark.core.access.ApiKeyRecord;
+import io.tidemark.core.access.ApiKeyRecord.Rate;
 import io.tidemark.core.access.TenantLimits;
 import io.tidemark.core.access.TenantRecord;
 import io.tidemark.core.value.TenantId;
@@ -19,7 +19,7 @@ import java.util.function.LongSupplier;
  */
 public final class Quotas {
 
-  private final Map<AccessKeyId, RateQuota> ofKeys = new ConcurrentHashMap<>();
+  private final Map<Rate, RateQuota> ofKeys = new ConcurrentHashMap<>();
   private final Map<TenantId, RateQuota> ofTenants = new ConcurrentHashMap<>();
   private final Map<TenantId, DailyQuota> ofDays = new ConcurrentHashMap<>();
   private final Function<TenantId, Shares> shares;
@@ -70,14 +70,17 @@ public final class Quotas {
     return CombinedQuota.of(rate, day);
   }
 
+  /** Asks the lowest rate first, so that a key over its own limit doesn't disturb its siblings. */
   private IdQuota ofKey(ApiKeyRecord key) {
-    return key.terms().idsPerSecond() == 0
-        ? IdQuota.UNLIMITED
-        : ofKeys.compute(
-            key.id(),
-            (id, old) ->
-                old != null && old.perSecond() == key.terms().idsPerSecond()
-                    ? old
-                    : new RateQuota("key " + id, key.terms().idsPerSecond(), ticker));
+    IdQuota all = IdQuota.UNLIMITED;
+    for (Rate rate : key.rates()) {
+      all = CombinedQuota.of(ofKeys.computeIfAbsent(rate, this::quotaOf), all);
+    }
+    return all;
+  }
+
+  private RateQuota quotaOf(Rate rate) {
+    String owner = "key %s, with the keys that it has created,".formatted(rate.key());
+    return new RateQuota(owner, rate.idsPerSecond(), ticker);
   }
 }

@@ -2,6 +2,7 @@ package io.tidemark.node.cluster.counter;
 
 import io.tidemark.core.value.NodeName;
 import io.tidemark.node.cluster.read.ReadIndexes;
+import io.tidemark.node.cluster.read.Rounds;
 import io.tidemark.node.log.counter.CounterCall;
 import io.tidemark.node.log.counter.LeaderCounters;
 import java.util.List;
@@ -39,7 +40,7 @@ public final class CounterRoute {
     /** Completes with whether the index was applied in time. */
     CompletableFuture<Boolean> awaitApplied(long index, long timeoutMillis);
 
-    /** Makes the leader {@link #serve} a group, with this member's term as a vote. */
+    /** Makes the leader {@link #serve} a group, and count this member's term. */
     CompletableFuture<?> forward(NodeName leader, long term, List<CounterCall> group);
   }
 
@@ -54,7 +55,7 @@ public final class CounterRoute {
     this.handOver = handOver;
   }
 
-  /** Runs a {@linkplain CounterRounds round} for a group that is closed. */
+  /** Runs a {@linkplain Rounds round} for a group that is closed. */
   public CompletableFuture<?> send(List<CounterCall> group) {
     NodeName leader = member.leader();
     if (leader != null && !leader.equals(member.self())) {
@@ -73,12 +74,13 @@ public final class CounterRoute {
   /**
    * Serves a group that another node has sent, or declines it unless this member leads.
    *
-   * @param votes the term that its sender has read after closing it. It counts for this group only
+   * @param reported the term that its sender has read after closing it. It counts for this group
+   *     only
    * @return completes once every call is answered or waits for a reservation
    */
-  public CompletableFuture<?> serve(List<CounterCall> group, Map<NodeName, Long> votes) {
+  public CompletableFuture<?> serve(List<CounterCall> group, Map<NodeName, Long> reported) {
     long term = member.term();
-    return serve(confirm(term, votes), term, group);
+    return serve(confirm(term, reported), term, group);
   }
 
   private CompletableFuture<?> serve(
@@ -96,9 +98,9 @@ public final class CounterRoute {
         });
   }
 
-  private CompletableFuture<Boolean> confirm(long term, Map<NodeName, Long> votes) {
+  private CompletableFuture<Boolean> confirm(long term, Map<NodeName, Long> reported) {
     return indexes
-        .confirm(STEP_MILLIS_MAX, votes)
+        .confirm(reported)
         .thenCompose(index ->
             index == ReadIndexes.UNCONFIRMED || member.term() != term
                 ? CompletableFuture.completedFuture(false)

@@ -57,7 +57,7 @@ final class AddresseeCheck implements ServerInterceptor {
     return new SimpleForwardingServerCallListener<>(listener) {
       @Override
       public void onMessage(Q request) {
-        if (request instanceof Probe.Request(String caller, _, _)) {
+        if (request instanceof Probe.Request(String caller, _, _, _, _)) {
           reportIfForeign(call, addressee, caller, MemberCall.Kind.PROBE);
           identity.recordCaller(addressee, caller, headers);
         }

@@ -23,7 +23,7 @@ public final class Admit {
    * @param listeners the non-voting members
    * @param membersIndex the log index of the configuration that does not contain the node
    * @param listener whether the node joins as a non-voting member
-   * @param term the leader's term; 0 from release 1.3.0
+   * @param term the leader's term
    */
   public record Request(
       String clusterId,

@@ -7,8 +7,8 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Handles the groups of counter requests that peers send. Its futures complete once every call is
- * answered or waits for a reservation. It runs on gRPC's event loops, so no method blocks.
+ * Handles what peers send on their streams. A group's future completes once every call is answered
+ * or waits for a reservation. It runs on gRPC's event loops, so no method blocks.
  */
 public interface CounterExchange {
 
@@ -18,9 +18,12 @@ public interface CounterExchange {
   /**
    * Serves a member's group if this node leads.
    *
-   * @param votes the sender's term, if the sender's identity is certain
+   * @param reported the sender's term, if the sender's identity is certain
    */
-  CompletableFuture<?> serve(List<CounterCall> group, Map<NodeName, Long> votes);
+  CompletableFuture<?> serve(List<CounterCall> group, Map<NodeName, Long> reported);
+
+  /** Confirms a read index for a member. Completes normally, with -1 unless this node leads. */
+  CompletableFuture<Long> readIndex(Map<NodeName, Long> reported);
 
   /** Takes an issuer's group to the leader. */
   CompletableFuture<?> send(List<CounterCall> group);

@@ -10,10 +10,12 @@ import io.tidemark.core.value.TimeWindow;
 import io.tidemark.node.log.counter.CounterRequest;
 import io.tidemark.node.log.counter.CounterRequest.Read;
 import io.tidemark.node.log.counter.CounterRequest.Release;
+import io.tidemark.node.log.counter.CounterRequest.Skip;
 import io.tidemark.node.log.counter.CounterRequest.Take;
 import io.tidemark.node.log.counter.CounterValues;
 import java.util.List;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The messages of a {@link CounterStream}. Their fields are encoded by position, so a new one goes
@@ -21,7 +23,7 @@ import java.util.Optional;
  */
 public final class CounterFrames {
 
-  /** The term of a sender that has no vote. */
+  /** Stands for the term of an issuer, of a leader that asks for terms, and of a silent peer. */
   public static final long NO_TERM = -1;
 
   /** Twice a full group with the longest names. It is decoded on an event loop. */
@@ -30,7 +32,8 @@ public final class CounterFrames {
   private CounterFrames() {}
 
   /**
-   * A group of requests. One without any only asks for the addressee's term.
+   * A group of requests. One without any asks for a read index if it has a term, and otherwise only
+   * for the addressee's term.
    *
    * @param id unique in its stream
    * @param term what the sender has read after closing the group
@@ -42,18 +45,30 @@ public final class CounterFrames {
    * The first response to a group has the results that needed no reservation. Others follow singly.
    *
    * @param term the responder's, after the group arrived
+   * @param readIndex -1 if it is unconfirmed; null if none was asked for, or if the responder runs
+   *     1.4.0, which takes that request for one for its term
    */
   @JsonFormat(shape = JsonFormat.Shape.ARRAY)
-  record Response(long id, long term, List<Result> results) {}
+  record Response(long id, long term, List<Result> results, @Nullable Long readIndex) {}
 
   enum Kind {
     TAKE,
     READ,
-    RELEASE
+    RELEASE,
+    /** A take that isn't {@linkplain Take#busy busy}. */
+    QUIET_TAKE,
+    SKIP,
+    /** A take of timestamps. */
+    STAMPED_TAKE;
+
+    boolean isTake() {
+      return this == TAKE || this == QUIET_TAKE || this == STAMPED_TAKE;
+    }
   }
 
   /**
-   * @param amount the count of a take, or the limit of a release
+   * @param amount the count of a take, the target of a skip, or the limit of a release
+   * @param periodStart also the stamp of a take of timestamps, which has no period
    */
   @JsonFormat(shape = JsonFormat.Shape.ARRAY)
   record Item(
@@ -68,8 +83,25 @@ public final class CounterFrames {
 
     static Item of(CounterRequest request) {
       return switch (request) {
-        case Take take -> of(Kind.TAKE, take, take.count(), take.generation(), take.period());
+        case Take take when take.isStamped() ->
+            new Item(
+                Kind.STAMPED_TAKE,
+                take.namespace().tenant().value(),
+                take.namespace().name().value(),
+                take.label().value(),
+                take.count(),
+                take.generation(),
+                take.stamp(),
+                0);
+        case Take take ->
+            of(
+                take.busy() ? Kind.TAKE : Kind.QUIET_TAKE,
+                take,
+                take.count(),
+                take.generation(),
+                take.period());
         case Read read -> of(Kind.READ, read, 0, 0, TimeWindow.EMPTY);
+        case Skip skip -> of(Kind.SKIP, skip, skip.to(), 0, TimeWindow.EMPTY);
         case Release release -> of(Kind.RELEASE, release, release.limit(), 0, TimeWindow.EMPTY);
       };
     }
@@ -94,8 +126,16 @@ public final class CounterFrames {
       NamespaceKey key = new NamespaceKey(new TenantId(tenant), new NamespaceName(namespace));
       PeriodLabel line = new PeriodLabel(label);
       return switch (kind) {
-        case TAKE ->
-            new Take(key, line, generation, new TimeWindow(periodStart, periodEnd), amount);
+        case TAKE, QUIET_TAKE ->
+            new Take(
+                key,
+                line,
+                generation,
+                new TimeWindow(periodStart, periodEnd),
+                amount,
+                kind == Kind.TAKE);
+        case STAMPED_TAKE -> Take.ofTimestamps(key, generation, amount, periodStart);
+        case SKIP -> new Skip(key, line, amount);
         case READ -> new Read(key, line);
         case RELEASE -> new Release(key, line, amount);
       };
@@ -107,21 +147,28 @@ public final class CounterFrames {
    * @param step 0 if the request was declined
    */
   @JsonFormat(shape = JsonFormat.Shape.ARRAY)
-  record Result(int index, long first, long end, long step, long replicatedMillis) {
+  record Result(
+      int index, long first, long end, long step, long replicatedMillis, boolean mayFollowRaise) {
 
     static Result of(int index, Optional<CounterValues> response) {
       if (response.isEmpty()) {
-        return new Result(index, 0, 0, 0, 0);
+        return new Result(index, 0, 0, 0, 0, false);
       }
       IdRange range = response.get().range();
       return new Result(
-          index, range.first(), range.end(), range.step(), response.get().replicatedMillis());
+          index,
+          range.first(),
+          range.end(),
+          range.step(),
+          response.get().replicatedMillis(),
+          response.get().mayFollowRaise());
     }
 
     Optional<CounterValues> toResponse() {
       return step == 0
           ? Optional.empty()
-          : Optional.of(new CounterValues(new IdRange(first, end, step), replicatedMillis));
+          : Optional.of(
+              new CounterValues(new IdRange(first, end, step), replicatedMillis, mayFollowRaise));
     }
   }
 }

@@ -10,29 +10,30 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Predicate;
 import org.apache.ratis.thirdparty.io.grpc.ClientCall;
 import org.apache.ratis.thirdparty.io.grpc.Metadata;
 import org.apache.ratis.thirdparty.io.grpc.Status;
 
 /**
- * One lasting call to a peer, which carries groups of counter requests. A unary call costs about as
- * much as a write to the log. Responses arrive on gRPC's event loop. Once the stream has ended, it
- * declines everything. Thread-safe.
+ * One lasting call to a peer, which carries counter requests, reads and terms. A unary call costs
+ * about as much as a write to the log. Responses arrive on gRPC's event loop. Once the stream has
+ * ended, it declines everything. Thread-safe.
  */
 final class CounterStream extends ClientCall.Listener<Response> {
 
   /** Far more than a healthy peer lags behind. */
-  private static final int UNANSWERED_MAX = 256;
+  private static final int UNANSWERED_MAX = 1_024;
 
-  private static final long SILENT_NANOS_MAX = TimeUnit.SECONDS.toNanos(2);
+  static final long SILENT_NANOS_MAX = TimeUnit.SECONDS.toNanos(2);
   private static final long RESERVING_NANOS_MAX = TimeUnit.SECONDS.toNanos(10);
 
   /** How long after its end a stream is replaced, so that a dead peer costs little. */
   private static final long REOPEN_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
 
+  private static final Response NONE = new Response(-1, CounterFrames.NO_TERM, List.of(), -1L);
+
   private final ClientCall<Request, Response> call;
-  private final Predicate<Metadata> isAddressee;
+  private final Connection connection;
   private final Ticker ticker;
   private final Map<Long, Group> pending = new LinkedHashMap<>();
   private Metadata headers = new Metadata();
@@ -41,33 +42,40 @@ final class CounterStream extends ClientCall.Listener<Response> {
   private boolean ended;
   private long endedNanos;
 
+  /** Checks who responds, and replaces a connection that is stalled or leads to the wrong node. */
+  interface Connection {
+    /** Is asked for every response, because the member may have been replaced since. */
+    boolean isAddressee(Metadata headers);
+
+    void closed(Metadata trailers);
+
+    void timedOut();
+  }
+
   private static final class Group {
     final List<CounterCall> calls;
     final long sentNanos;
-    final CompletableFuture<Long> term = new CompletableFuture<>();
+    final boolean needsLeader;
+    final CompletableFuture<Response> first = new CompletableFuture<>();
     boolean answered;
     int resultsMissing;
 
-    Group(List<CounterCall> calls, long sentNanos) {
+    Group(List<CounterCall> calls, long term, long sentNanos) {
       this.calls = calls;
+      this.needsLeader = !calls.isEmpty() || term != CounterFrames.NO_TERM;
       this.sentNanos = sentNanos;
       this.resultsMissing = calls.size();
     }
 
     void abandon() {
       calls.forEach(CounterCall::decline);
-      term.complete(CounterFrames.NO_TERM);
+      first.complete(NONE);
     }
   }
 
-  /**
-   * @param isAddressee judges the responder by its headers. It is asked for every response, because
-   *     the member may have been replaced since
-   */
-  CounterStream(
-      ClientCall<Request, Response> call, Predicate<Metadata> isAddressee, Ticker ticker) {
+  CounterStream(ClientCall<Request, Response> call, Connection connection, Ticker ticker) {
     this.call = call;
-    this.isAddressee = isAddressee;
+    this.connection = connection;
     this.ticker = ticker;
   }
 
@@ -78,20 +86,20 @@ final class CounterStream extends ClientCall.Listener<Response> {
     }
   }
 
-  /** See {@link CounterStreams#send}. */
-  CompletableFuture<Long> send(long term, List<CounterCall> calls) {
-    Group group = new Group(calls, ticker.nanos());
+  /** Completes with the first response, or with one that has no term if there is none. */
+  CompletableFuture<Response> send(long term, List<CounterCall> calls) {
+    Group group = new Group(calls, term, ticker.nanos());
     List<Item> items = calls.stream().map(each -> Item.of(each.request())).toList();
     synchronized (this) {
       if (!ended && unanswered < UNANSWERED_MAX) {
         unanswered++;
         pending.put(nextId, group);
         call.sendMessage(new Request(nextId++, term, items));
-        return group.term;
+        return group.first;
       }
     }
     group.abandon();
-    return group.term;
+    return group.first;
   }
 
   /**
@@ -101,16 +109,18 @@ final class CounterStream extends ClientCall.Listener<Response> {
    */
   void poll(boolean isDestination) {
     long now = ticker.nanos();
-    boolean hopeless;
+    boolean late = false;
+    boolean misdirected = false;
     synchronized (this) {
-      hopeless =
-          pending.values().stream()
-              .anyMatch(group ->
-                  (!isDestination && !group.calls.isEmpty())
-                      || now - group.sentNanos
-                          > (group.answered ? RESERVING_NANOS_MAX : SILENT_NANOS_MAX));
+      for (Group group : pending.values()) {
+        late |= now - group.sentNanos > (group.answered ? RESERVING_NANOS_MAX : SILENT_NANOS_MAX);
+        misdirected |= group.needsLeader && !isDestination;
+      }
     }
-    if (hopeless) {
+    if (late) {
+      connection.timedOut();
+    }
+    if (late || misdirected) {
       end();
     }
   }
@@ -141,7 +151,7 @@ final class CounterStream extends ClientCall.Listener<Response> {
 
   @Override
   public void onMessage(Response response) {
-    if (!isAddressee.test(headers)) {
+    if (!connection.isAddressee(headers)) {
       end();
       return;
     }
@@ -161,11 +171,12 @@ final class CounterStream extends ClientCall.Listener<Response> {
     for (CounterFrames.Result result : response.results()) {
       group.calls.get(result.index()).response().complete(result.toResponse());
     }
-    group.term.complete(response.term());
+    group.first.complete(response);
   }
 
   @Override
   public void onClose(Status status, Metadata trailers) {
+    connection.closed(trailers);
     end();
   }
 }

@@ -1,10 +1,10 @@
 package io.tidemark.node.cluster.exchange;
 
 import io.tidemark.core.value.NodeName;
-import io.tidemark.node.cluster.counter.CounterRounds;
 import io.tidemark.node.cluster.exchange.CounterFrames.Request;
 import io.tidemark.node.cluster.exchange.CounterFrames.Response;
 import io.tidemark.node.cluster.exchange.CounterFrames.Result;
+import io.tidemark.node.cluster.read.Rounds;
 import io.tidemark.node.cluster.tls.PeerTransport;
 import io.tidemark.node.log.counter.CounterCall;
 import java.util.ArrayList;
@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 final class CounterStreamHandler extends ServerCall.Listener<Request> {
 
   /** How many groups of a stream may be in their round, or have an unsent response. */
-  private static final int GROUPS_MAX = 64;
+  private static final int GROUPS_MAX = 4 * Rounds.RUNNING_MAX;
 
   /** The heap that a request takes until it has a response. */
   private static final int ITEM_BYTES = 1 << 10;
@@ -75,24 +75,26 @@ final class CounterStreamHandler extends ServerCall.Listener<Request> {
 
   @Override
   public void onMessage(Request request) {
-    if (request.items().size() > CounterRounds.CALLS_MAX) {
+    if (request.items().size() > Rounds.CALLS_MAX) {
       throw new IllegalArgumentException("a group has too many requests");
     }
     List<CounterCall> group =
         request.items().stream().map(item -> new CounterCall(item.toRequest())).toList();
-    if (isFromIssuer
-        && request.items().stream().anyMatch(item -> item.kind() != CounterFrames.Kind.TAKE)) {
+    if (isFromIssuer && request.items().stream().anyMatch(item -> !item.kind().isTake())) {
       throw new IllegalArgumentException("an issuer may only take values");
     }
-    CompletableFuture<?> round;
-    if (group.isEmpty()) {
-      round = CompletableFuture.completedFuture(null);
-    } else if (isFromIssuer || request.term() == CounterFrames.NO_TERM) {
-      round = sendForIssuer(group);
+    boolean hasTerm = !isFromIssuer && request.term() != CounterFrames.NO_TERM;
+    if (!group.isEmpty()) {
+      var round = hasTerm ? exchange.serve(group, termOf(request)) : sendForIssuer(group);
+      var _ = round.whenComplete((_, _) -> respond(request.id(), group, null));
+    } else if (hasTerm) {
+      var _ =
+          exchange
+              .readIndex(termOf(request))
+              .thenAccept(index -> respond(request.id(), group, index));
     } else {
-      round = exchange.serve(group, voteOf(request));
+      respond(request.id(), group, null);
     }
-    var _ = round.whenComplete((_, _) -> respond(request.id(), group));
   }
 
   /** Declines a group that doesn't fit the issuers' share of the heap. */
@@ -107,15 +109,15 @@ final class CounterStreamHandler extends ServerCall.Listener<Request> {
     return exchange.send(group);
   }
 
-  /** A process that was removed, or a name that the certificate lacks, has no vote. */
-  private Map<NodeName, Long> voteOf(Request request) {
+  /** The term of a removed process, or of a name that the certificate lacks, doesn't count. */
+  private Map<NodeName, Long> termOf(Request request) {
     NodeName sender = identity.memberThatSigned(headers);
     return sender != null && (certified == null || certified.equals(sender))
         ? Map.of(sender, request.term())
         : Map.of();
   }
 
-  private void respond(long id, List<CounterCall> group) {
+  private void respond(long id, List<CounterCall> group, @Nullable Long readIndex) {
     List<Result> ready = new ArrayList<>();
     for (int i = 0; i < group.size(); i++) {
       int index = i;
@@ -123,19 +125,19 @@ final class CounterStreamHandler extends ServerCall.Listener<Request> {
       if (response.isDone()) {
         ready.add(Result.of(index, response.join()));
       } else {
-        var _ = response.thenAccept(late -> send(id, List.of(Result.of(index, late))));
+        var _ = response.thenAccept(late -> send(id, List.of(Result.of(index, late)), null));
       }
     }
     synchronized (this) {
-      send(id, ready);
+      send(id, ready, readIndex);
       finishedGroups++;
       onReady();
     }
   }
 
-  private synchronized void send(long id, List<Result> results) {
+  private synchronized void send(long id, List<Result> results, @Nullable Long readIndex) {
     if (!closed) {
-      call.sendMessage(new Response(id, exchange.term(), results));
+      call.sendMessage(new Response(id, exchange.term(), results, readIndex));
     }
   }
 

@@ -33,6 +33,28 @@ public final class CounterStreams {
    */
   public CompletableFuture<Long> send(
       NodeName node, HostPort address, long term, List<CounterCall> group) {
+    return streamTo(node, address).send(term, group).thenApply(CounterFrames.Response::term);
+  }
+
+  /**
+   * Asks the leader for a read index. The response has no term if the leader was silent.
+   *
+   * @param term what this member has read after the read began
+   * @param unary is sent as well if the leader runs 1.4.0; only that can fail
+   */
+  public CompletableFuture<ReadIndex.Response> readIndex(
+      NodeName leader, HostPort address, long term, ReadIndex.Request unary) {
+    return streamTo(leader, address)
+        .send(term, List.of())
+        .thenCompose(response -> {
+          Long index = response.readIndex();
+          return index != null
+              ? CompletableFuture.completedFuture(new ReadIndex.Response(index, response.term()))
+              : client.call(leader, address, PeerRpc.READ_INDEX, unary, unary.timeoutMillis());
+        });
+  }
+
+  private CounterStream streamTo(NodeName node, HostPort address) {
     Peer peer = new Peer(node, address);
     CounterStream stream = streams.get(peer);
     if (stream == null || stream.isReplaceable()) {
@@ -44,13 +66,13 @@ public final class CounterStreams {
                       ? client.openCounterStream(node, address, ticker)
                       : known);
     }
-    return stream.send(term, group);
+    return stream;
   }
 
   /**
    * Gives up on peers that are too slow. Call it at short intervals.
    *
-   * @param destination where groups of requests go now; any that wait for another peer are declined
+   * @param destination where requests and reads go now; any that wait for another peer are declined
    */
   public void poll(@Nullable NodeName destination) {
     streams.forEach((peer, stream) -> stream.poll(peer.name().equals(destination)));

@@ -19,6 +19,7 @@ import org.apache.ratis.thirdparty.io.grpc.Metadata;
 import org.apache.ratis.thirdparty.io.grpc.MethodDescriptor;
 import org.apache.ratis.thirdparty.io.grpc.Status;
 import org.apache.ratis.thirdparty.io.grpc.netty.NettyChannelBuilder;
+import org.apache.ratis.thirdparty.io.netty.channel.ChannelOption;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,7 +32,15 @@ public final class ExchangeClient implements AutoCloseable {
   /** The minimum that gRPC accepts ({@code KeepAliveManager.clampKeepAliveTimeInNanos}). */
   private static final long KEEP_ALIVE_MILLIS = 10_000;
 
-  private static final long KEEP_ALIVE_TIMEOUT_MILLIS = 2_000;
+  /**
+   * On Linux, gRPC also makes this the {@code TCP_USER_TIMEOUT}, after which the kernel closes a
+   * connection whose peer reads nothing. So it must outlast a busy peer's pauses.
+   */
+  private static final long KEEP_ALIVE_TIMEOUT_MILLIS = 20_000;
+
+  /** Short, because the kernel backs off, and would find a peer late once a partition has ended. */
+  private static final int CONNECT_MILLIS_MAX = 2_000;
+
   private static final long RECONNECT_POLL_MILLIS = 10;
 
   /** A request with a shorter deadline says little about its connection. */
@@ -74,24 +83,19 @@ public final class ExchangeClient implements AutoCloseable {
     if (closed) {
       return CompletableFuture.failedFuture(new IllegalStateException("the node is closing"));
     }
-    Attempt attempt =
-        new Attempt(identity.member(node), address, channelTo(node, address), deadlineMillis);
-    return attempt.send(call, request).thenApply(attempt::verify);
+    Link link = new Link(identity.member(node), address, channelTo(node, address));
+    return link.send(call, request, deadlineMillis).thenApply(link::verify);
   }
 
   /** Starts a stream to a node. It ends at once if the address leads to another one. */
   CounterStream openCounterStream(NodeName node, HostPort address, Ticker ticker) {
     PeerId addressee = identity.member(node);
+    ManagedChannel channel = channelTo(node, address);
+    CallOptions options = withChecksums(CallOptions.DEFAULT.withExecutor(Runnable::run));
     CounterStream stream =
         new CounterStream(
-            newCall(
-                channelTo(node, address),
-                PeerRpc.COUNTERS,
-                withChecksums(CallOptions.DEFAULT.withExecutor(Runnable::run))),
-            headers -> {
-              PeerId responder = identity.responderOf(headers);
-              return responder != null && addressee.matches(responder);
-            },
+            newCall(channel, PeerRpc.COUNTERS, options),
+            new Link(addressee, address, channel),
             ticker);
     Metadata headers = new Metadata();
     headers.put(PeerId.ADDRESSEE, addressee);
@@ -193,39 +197,60 @@ public final class ExchangeClient implements AutoCloseable {
         .executor(PeerThreads.SHARED)
         .keepAliveTime(KEEP_ALIVE_MILLIS, TimeUnit.MILLISECONDS)
         .keepAliveTimeout(KEEP_ALIVE_TIMEOUT_MILLIS, TimeUnit.MILLISECONDS)
+        .withOption(ChannelOption.CONNECT_TIMEOUT_MILLIS, CONNECT_MILLIS_MAX)
         .maxInboundMessageSize(RESPONSE_BYTES_MAX)
         .build();
   }
 
-  /** One request, and the check of who responded. */
-  private final class Attempt {
+  /** The connection of one request or stream, and the check of who responded. */
+  private final class Link implements CounterStream.Connection {
 
     private final PeerId addressee;
     private final HostPort address;
     private final ManagedChannel channel;
-    private final long deadlineMillis;
-    private final CallOptions options;
-    private final long sentNanos;
 
-    Attempt(PeerId addressee, HostPort address, ManagedChannel channel, long deadlineMillis) {
+    Link(PeerId addressee, HostPort address, ManagedChannel channel) {
       this.addressee = addressee;
       this.address = address;
       this.channel = channel;
-      this.deadlineMillis = deadlineMillis;
-      this.sentNanos = System.nanoTime();
-      this.options =
+    }
+
+    @Override
+    public boolean isAddressee(Metadata headers) {
+      respondedNanos.put(address, System.nanoTime());
+      PeerId responder = identity.responderOf(headers);
+      boolean matches = responder != null && addressee.matches(responder);
+      if (responder != null && !matches) {
+        var _ = mismatch(responder, false);
+      }
+      return matches;
+    }
+
+    @Override
+    public void closed(Metadata trailers) {
+      PeerId rejectedBy = trailers.get(PeerId.RESPONDER);
+      if (rejectedBy != null) {
+        var _ = mismatch(rejectedBy, true);
+      }
+    }
+
+    @Override
+    public void timedOut() {
+      replaceIfSilentSince(System.nanoTime() - CounterStream.SILENT_NANOS_MAX);
+    }
+
+    <Q, A> CompletableFuture<Received<A>> send(
+        PeerRpc<Q, A> method, Q request, long deadlineMillis) {
+      CallOptions options =
           withChecksums(
               CallOptions.DEFAULT.withDeadline(
                   Deadline.after(deadlineMillis, TimeUnit.MILLISECONDS)));
-    }
-
-    <Q, A> CompletableFuture<Received<A>> send(PeerRpc<Q, A> method, Q request) {
       CompletableFuture<Received<A>> response = new CompletableFuture<>();
       ClientCall<Q, A> call = newCall(channel, method.descriptor(), options);
       Metadata headers = new Metadata();
       headers.put(PeerId.ADDRESSEE, addressee);
       identity.introduce(headers);
-      call.start(new Receiver<>(response), headers);
+      call.start(new Receiver<>(response, deadlineMillis), headers);
       call.request(1);
       call.sendMessage(request);
       call.halfClose();
@@ -254,14 +279,13 @@ public final class ExchangeClient implements AutoCloseable {
     }
 
     /**
-     * Makes later requests use a new connection if nothing has arrived since this one was sent. The
-     * keep-alive would take 12 s to notice a stalled connection. The peer may just be busy, so
+     * Makes later requests use a new connection if nothing has arrived since one was sent. The
+     * keep-alive would take 30 s to notice a stalled connection. The peer may just be busy, so
      * requests in flight continue, and this happens only once until it responds again.
      */
-    private void replaceSilentConnection() {
+    private void replaceIfSilentSince(long sentNanos) {
       Long responded = respondedNanos.get(address);
-      if (deadlineMillis >= SILENCE_MILLIS_MIN
-          && responded != null
+      if (responded != null
           && responded - sentNanos <= 0
           && isConnected(channel)
           && respondedNanos.remove(address, responded)) {
@@ -273,11 +297,14 @@ public final class ExchangeClient implements AutoCloseable {
     private final class Receiver<A> extends ClientCall.Listener<A> {
 
       private final CompletableFuture<Received<A>> future;
+      private final long deadlineMillis;
+      private final long sentNanos = System.nanoTime();
       private @Nullable PeerId responder;
       private @Nullable Received<A> response;
 
-      Receiver(CompletableFuture<Received<A>> future) {
+      Receiver(CompletableFuture<Received<A>> future, long deadlineMillis) {
         this.future = future;
+        this.deadlineMillis = deadlineMillis;
       }
 
       @Override
@@ -293,8 +320,9 @@ public final class ExchangeClient implements AutoCloseable {
 
       @Override
       public void onClose(Status status, Metadata trailers) {
-        if (status.getCode() == Status.Code.DEADLINE_EXCEEDED) {
-          replaceSilentConnection();
+        if (status.getCode() == Status.Code.DEADLINE_EXCEEDED
+            && deadlineMillis >= SILENCE_MILLIS_MIN) {
+          replaceIfSilentSince(sentNanos);
         }
         if (status.isOk() && response != null) {
           future.complete(response);

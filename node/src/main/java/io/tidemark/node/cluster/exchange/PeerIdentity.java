@@ -157,7 +157,7 @@ public final class PeerIdentity {
     callListener.accept(call);
   }
 
-  /** Names this node in the headers of a response, or of a stream that carries its votes. */
+  /** Names this node in the headers of a response, or of a stream that carries its term. */
   void sign(Metadata headers) {
     headers.put(PeerId.RESPONDER, self);
     Raft server = raft;

@@ -20,11 +20,18 @@ public final class Probe {
    * @param node the sender
    * @param brief whether the response may omit the members, so that it fits in one packet
    * @param padding ignored; makes the request fill a packet
+   * @param seen the sender's latest sighting of the receiver, which halts if its disk is behind it
+   * @param others the sender's sightings of all members by name, if the request may be large
    */
-  public record Request(String node, boolean brief, @Nullable String padding) {
+  public record Request(
+      String node,
+      boolean brief,
+      @Nullable String padding,
+      @Nullable Sighting seen,
+      @Nullable SortedMap<String, Sighting> others) {
 
     public Request(String node) {
-      this(node, false, null);
+      this(node, false, null, null, null);
     }
   }
 
@@ -37,13 +44,15 @@ public final class Probe {
    *     if there is none
    * @param peers names and addresses of the members, as configured or recorded
    * @param listeners the non-voting members
-   * @param membersIndex the log index of that configuration; -1 for a configured peer list
+   * @param membersIndex the log index of that configuration; -1 for a configured peer list, and
+   *     while the sender's removal is unfinished
    * @param seen the progress that it has observed for the sender
    * @param skips the log entries that it skips; null from a version that can't skip entries
    * @param rootKey the root key for a cluster that it founds, as {@link RootKey#text}; null for
    *     none
    * @param masterKeys the ids of its master keys, the primary first
    * @param health null until Raft runs, and from a version that doesn't report it
+   * @param sightings its latest sighting of each member by name; of itself only while it runs Raft
    */
   public record Response(
       String node,
@@ -56,17 +65,39 @@ public final class Probe {
       @Nullable Skips skips,
       @Nullable String rootKey,
       List<String> masterKeys,
-      @Nullable MemberHealth health) {
+      @Nullable MemberHealth health,
+      SortedMap<String, Sighting> sightings) {
 
     public Response {
       peers = new TreeMap<>(peers);
       listeners = new TreeSet<>(listeners);
       // A version without encryption doesn't send the field.
       masterKeys = masterKeys == null ? List.of() : List.copyOf(masterKeys);
+      // Release 1.4.0 doesn't send the field.
+      sightings = sightings == null ? new TreeMap<>() : new TreeMap<>(sightings);
+    }
+
+    /** Returns a copy whose members don't count as later than any that the sender knows. */
+    public Response withoutMembersIndex() {
+      return new Response(
+          node,
+          phase,
+          clusterId,
+          peers,
+          listeners,
+          -1,
+          seen,
+          skips,
+          rootKey,
+          masterKeys,
+          health,
+          sightings);
     }
 
     /** Returns a copy with only the responder's identity, its health and what it has observed. */
     public Response brief() {
+      SortedMap<String, Sighting> own = new TreeMap<>(sightings);
+      own.keySet().retainAll(List.of(node));
       return new Response(
           node,
           phase,
@@ -78,7 +109,8 @@ public final class Probe {
           null,
           null,
           List.of(),
-          health);
+          health,
+          own);
     }
   }
 

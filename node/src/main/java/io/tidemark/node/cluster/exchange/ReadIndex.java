@@ -2,6 +2,7 @@ package io.tidemark.node.cluster.exchange;
 
 /**
  * Requests a read index: the log index that a node must have applied to serve a linearizable read.
+ * Only used with members of 1.4.0; others ask on the {@link CounterStream}.
  */
 public final class ReadIndex {
 

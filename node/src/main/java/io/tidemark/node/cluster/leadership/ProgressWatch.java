@@ -162,7 +162,11 @@ public final class ProgressWatch {
       return "it has been unable to apply its log for %d s; check its disk".formatted(seconds);
     }
     if (cutOffMillis > 0) {
-      return "its requests to the leader fail; check the firewall and the MTU between them";
+      // A member that holds no elections keeps the name of a leader that has died.
+      return anotherReachesLeader()
+          ? "its requests to the leader fail; check the firewall and the MTU between them"
+          : "its last leader, %s, responds to no member that it knows of; start that node if it is down, and run 'tidemark cluster findings'"
+              .formatted(raft.leader());
     }
     return behindPeers
         ? "it has been behind the other members for %d s without advancing; unless it is downloading a snapshot, check its disk and network"

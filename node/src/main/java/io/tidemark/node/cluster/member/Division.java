@@ -200,13 +200,6 @@ final class Division implements MajorityWatch.Raft, ConnectionWatch.Raft {
     return voterNames().isMajority(members);
   }
 
-  /** Returns whether the last configuration in the log omits this node, or removes it. */
-  boolean isLeaving() {
-    RaftConfiguration now = division.getRaftConf();
-    return !namesOf(now.getCurrentPeers()).contains(self())
-        && !namesOf(now.getCurrentPeers(RaftPeerRole.LISTENER)).contains(self());
-  }
-
   Voters voterNames() {
     RaftConfiguration configuration = division.getRaftConf();
     return new Voters(

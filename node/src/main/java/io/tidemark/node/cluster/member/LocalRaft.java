@@ -59,6 +59,7 @@ record LocalRaft(
             new TransportReport(setup.ports().self(), setup.transport()),
             setup.ports().drainControl(),
             setup.progressStore(),
+            setup.disk(),
             SkipAgreement.report(SkippedEntries.open(setup.directory().replica()), null),
             setup.ports().masterKeys());
     RaftResponderCheck.register(setup.peerIdentity());

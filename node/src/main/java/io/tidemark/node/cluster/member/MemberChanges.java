@@ -17,6 +17,7 @@ import io.tidemark.node.cluster.read.CatchUp;
 import io.tidemark.node.cluster.read.ReadIndexes;
 import io.tidemark.node.config.HostPort;
 import io.tidemark.node.support.failure.Causes;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -210,7 +211,7 @@ final class MemberChanges implements MembershipChanger {
   }
 
   private Result run(MemberChange change) {
-    long confirmed = indexes.confirm(STEP_MILLIS_MAX).join();
+    long confirmed = indexes.confirm(Map.of()).join();
     if (confirmed == ReadIndexes.UNCONFIRMED || !catchUp.await(confirmed, STEP_MILLIS_MAX).join()) {
       return Result.notDone(
           Verdict.NO_LEADER,

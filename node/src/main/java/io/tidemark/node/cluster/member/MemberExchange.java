@@ -22,6 +22,7 @@ import io.tidemark.node.cluster.exchange.ReadIndex;
 import io.tidemark.node.cluster.exchange.ReportArchive;
 import io.tidemark.node.cluster.exchange.ReportKeys;
 import io.tidemark.node.cluster.exchange.ReportTraffic;
+import io.tidemark.node.cluster.exchange.Sighting;
 import io.tidemark.node.cluster.exchange.TakeSnapshot;
 import io.tidemark.node.cluster.leadership.ProgressWatch;
 import io.tidemark.node.cluster.peer.DrainControl;
@@ -32,15 +33,19 @@ import io.tidemark.node.cluster.peer.SnapshotResult;
 import io.tidemark.node.cluster.process.LeaderClocks;
 import io.tidemark.node.cluster.read.CatchUp;
 import io.tidemark.node.cluster.read.ReadIndexes;
+import io.tidemark.node.cluster.start.OlderDiskGuard;
 import io.tidemark.node.cluster.start.PeerProgressStore;
 import io.tidemark.node.cluster.start.SelfReport;
 import io.tidemark.node.cluster.start.StartExchange;
+import io.tidemark.node.cluster.start.UnfinishedRemoval;
 import io.tidemark.node.cluster.watch.PeerProgressWatch;
 import io.tidemark.node.config.HostPort;
 import io.tidemark.node.config.identity.DataDirectory;
 import io.tidemark.node.config.identity.Identity;
 import io.tidemark.node.log.Submission;
 import io.tidemark.node.recovery.archive.Archiver;
+import java.util.Map;
+import java.util.SortedMap;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -57,6 +62,7 @@ final class MemberExchange implements PeerExchange {
   private final SelfReport self;
   private final DrainControl drainControl;
   private final PeerProgressStore progressStore;
+  private final OlderDiskGuard disk;
   private final Probe.Skips skips;
   private final MasterKeys masterKeys;
   private volatile @Nullable Running running;
@@ -66,7 +72,6 @@ final class MemberExchange implements PeerExchange {
       Division division,
       Submitter submitter,
       LeaderClocks clocks,
-      ReadIndexes indexes,
       CounterExchange counters,
       CatchUp catchUp,
       Leadership leadership,
@@ -89,6 +94,7 @@ final class MemberExchange implements PeerExchange {
       SelfReport self,
       DrainControl drainControl,
       PeerProgressStore progressStore,
+      OlderDiskGuard disk,
       Probe.Skips skips,
       MasterKeys masterKeys) {
     this.directory = directory;
@@ -96,6 +102,7 @@ final class MemberExchange implements PeerExchange {
     this.self = self;
     this.drainControl = drainControl;
     this.progressStore = progressStore;
+    this.disk = disk;
     this.skips = skips;
     this.masterKeys = masterKeys;
   }
@@ -106,6 +113,13 @@ final class MemberExchange implements PeerExchange {
 
   @Override
   public CompletableFuture<Probe.Response> probe(Probe.Request request) {
+    SortedMap<String, Sighting> sightings = disk.respond(request).orElse(null);
+    if (sightings == null) {
+      return CompletableFuture.failedFuture(
+          new IllegalStateException(
+              "node %s halts, because a member's disk went back in time; see its log"
+                  .formatted(identity().node())));
+    }
     Running now = running;
     if (now != null && !request.brief()) {
       // The sender may be an old disk of a member that has registered since the last poll.
@@ -117,8 +131,12 @@ final class MemberExchange implements PeerExchange {
             progressStore.of(new NodeName(request.node())),
             skips,
             masterKeys,
-            health());
-    return CompletableFuture.completedFuture(request.brief() ? response.brief() : response);
+            health(),
+            sightings);
+    return CompletableFuture.completedFuture(
+        request.brief()
+            ? response.brief()
+            : UnfinishedRemoval.conceal(response, request, directory));
   }
 
   @Override
@@ -159,8 +177,8 @@ final class MemberExchange implements PeerExchange {
     if (now == null || !request.clusterId().equals(identity().clusterId())) {
       return CompletableFuture.completedFuture(new ReadIndex.Response(ReadIndexes.UNCONFIRMED));
     }
-    return now.indexes()
-        .confirm(request.timeoutMillis())
+    return now.counters()
+        .readIndex(Map.of())
         .thenApply(index -> new ReadIndex.Response(index, now.division().term()));
   }
 

@@ -2,6 +2,7 @@ package io.tidemark.node.cluster.member;
 
 import io.tidemark.node.cluster.exchange.PeerIdentity;
 import io.tidemark.node.cluster.start.AddressBook;
+import io.tidemark.node.cluster.start.OlderDiskGuard;
 import io.tidemark.node.cluster.start.PeerProgressStore;
 import io.tidemark.node.cluster.start.SecondClusterGuard;
 import io.tidemark.node.cluster.tls.PeerTransport;
@@ -19,6 +20,7 @@ record MemberSetup(
     MemberPorts ports,
     DataDirectory directory,
     PeerProgressStore progressStore,
+    OlderDiskGuard disk,
     AddressBook addresses,
     PeerTransport transport,
     PeerIdentity peerIdentity,

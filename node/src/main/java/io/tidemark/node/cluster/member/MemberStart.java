@@ -16,6 +16,7 @@ import io.tidemark.node.cluster.start.FormationRecord;
 import io.tidemark.node.cluster.start.MasterKeyCheck;
 import io.tidemark.node.cluster.start.MembershipCheck;
 import io.tidemark.node.cluster.start.NewerBackupCheck;
+import io.tidemark.node.cluster.start.OlderDiskGuard;
 import io.tidemark.node.cluster.start.PeerProgressStore;
 import io.tidemark.node.cluster.start.ProbeRounds;
 import io.tidemark.node.cluster.start.RaftStorageFiles;
@@ -176,8 +177,9 @@ public final class MemberStart {
       }
     }
     PeerProgressStore progressStore = PeerProgressStore.open(directory.peerProgress());
+    OlderDiskGuard disk = new OlderDiskGuard(config, directory, ports.faults());
 
-    announce(move, clusterMove, directory, progressStore, exchange, client);
+    announce(move, clusterMove, directory, progressStore, disk, exchange, client);
     if (existing.filter(known -> known.phase() == Identity.Phase.RESTORED).isPresent()) {
       RootKey rootKey = rootKeyAfterRestore();
       directory.update(known -> known.withRootKey(rootKey));
@@ -193,12 +195,14 @@ public final class MemberStart {
             && existing.filter(known -> known.phase() == Identity.Phase.FORMED).isPresent();
     StoredLog log = untouched && checkedLog != null ? checkedLog : files.readLog();
     NewerBackupCheck.require(config, identity, files.lastIndex(log));
-    log = checkWithPeers(identity, directory, files, log, exchange, client);
+    disk.begin(ports.random().nextLong(), files.lastIndex(log));
+    log = checkWithPeers(identity, directory, files, log, disk, exchange, client);
     recordCluster(identity);
     directory.update(known -> known.withProcess(randomUuid().toString()));
     repair(log, files, directory);
+    disk.run();
     return new MemberSetup(
-        config, ports, directory, progressStore, addresses, transport, peerIdentity, guard);
+        config, ports, directory, progressStore, disk, addresses, transport, peerIdentity, guard);
   }
 
   /** Shows the directory to peers, and settles any move of this node or its cluster with them. */
@@ -207,6 +211,7 @@ public final class MemberStart {
       ClusterMove clusterMove,
       DataDirectory directory,
       PeerProgressStore progressStore,
+      OlderDiskGuard disk,
       StartExchange exchange,
       ExchangeClient client)
       throws IOException, StartRefusedException, InterruptedException {
@@ -217,7 +222,7 @@ public final class MemberStart {
       // Before the directory is visible: the leader refuses a node that reports a membership.
       exchange.applyAgain(directory.identity().orElseThrow().clusterId());
     }
-    exchange.open(directory, progressStore);
+    exchange.open(directory, progressStore, disk);
     new TlsModeCheck(config, client)
         .require(
             move == Move.CLUSTER
@@ -263,6 +268,7 @@ public final class MemberStart {
       DataDirectory directory,
       RaftStorageFiles files,
       StoredLog log,
+      OlderDiskGuard disk,
       StartExchange exchange,
       ExchangeClient client)
       throws IOException, StartRefusedException, InterruptedException {
@@ -277,7 +283,8 @@ public final class MemberStart {
     exchange.setSkips(skips.report());
     requireNoDuplicate(identity, exchange, client);
     MembershipCheck membership =
-        checkMembership(identity, files.lastIndex(log), skips, directory, client);
+        new MembershipCheck(config, identity, files.lastIndex(log), skips, disk, client);
+    awaitPassed(membership, directory);
     exchange.setSkips(skips.report());
     if (identity.phase() == Identity.Phase.JOINING) {
       Identity joining = membership.joining();
@@ -319,7 +326,7 @@ public final class MemberStart {
   /** Follows the checks, so that a stale copy doesn't replace the record of a restored cluster. */
   private void recordCluster(Identity identity) {
     new FormationRecord(config)
-        .keep(identity.clusterId())
+        .keepWithin(OlderDiskGuard.RECORD_WAIT_MAX, identity.clusterId())
         .ifPresent(fault ->
             LOG.warn(
                 "node {} can't record its cluster outside its data directory: {}; set"
@@ -387,21 +394,14 @@ public final class MemberStart {
   }
 
   /** Probes the peers until it is known whether this node may run Raft. */
-  private MembershipCheck checkMembership(
-      Identity identity,
-      long lastIndex,
-      SkipAgreement skips,
-      DataDirectory directory,
-      ExchangeClient client)
+  private void awaitPassed(MembershipCheck check, DataDirectory directory)
       throws IOException, StartRefusedException, InterruptedException {
-    MembershipCheck check = new MembershipCheck(config, identity, lastIndex, skips, client);
     while (check.runRound(peerIdentity.callers())
         instanceof MembershipCheck.Verdict.Waiting(String reason)) {
       directory.claim();
       progress.waiting(reason);
       TimeUnit.MILLISECONDS.sleep(ProbeRounds.ROUND_PAUSE_MILLIS);
     }
-    return check;
   }
 
   /**

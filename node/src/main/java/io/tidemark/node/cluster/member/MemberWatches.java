@@ -9,6 +9,7 @@ import io.tidemark.node.cluster.leadership.LeadershipService;
 import io.tidemark.node.cluster.leadership.MajorityWatch;
 import io.tidemark.node.cluster.leadership.PeerHealth;
 import io.tidemark.node.cluster.leadership.ProgressWatch;
+import io.tidemark.node.cluster.start.OlderDiskGuard;
 import io.tidemark.node.cluster.start.SecondClusterGuard;
 import io.tidemark.node.cluster.tls.PeerTransport;
 import io.tidemark.node.cluster.watch.CertificateWatch;
@@ -34,8 +35,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A member's periodic checks. They run on three threads: one may wait for the disk, one may read
- * the live store, and the one that watches health does neither. Thread-safe.
+ * A member's periodic checks. They run on four threads: one may wait for the data's disk, one for
+ * the state directory, one may read the live store, and the one that watches health does none of
+ * that. Thread-safe.
  */
 final class MemberWatches implements AutoCloseable {
 
@@ -58,6 +60,7 @@ final class MemberWatches implements AutoCloseable {
   private final SecondClusterGuard guard;
   private final FaultHandler faults;
   private final PeerProgressWatch progress;
+  private final OlderDiskGuard disk;
   private final AddressUpdate addressUpdate;
   private final PeerTransport transport;
   private final CertificateWatch certificate;
@@ -70,6 +73,7 @@ final class MemberWatches implements AutoCloseable {
   private final ScheduledExecutorService healthTimer = thread("tidemark-health");
   private final ScheduledExecutorService timer = thread("tidemark-member");
   private final ScheduledExecutorService diskTimer = thread("tidemark-member-disk");
+  private final ScheduledExecutorService recordTimer = thread("tidemark-record");
 
   MemberWatches(
       MemberSetup setup,
@@ -82,6 +86,9 @@ final class MemberWatches implements AutoCloseable {
     this.peerHealth = peerHealth;
     this.ticker = setup.ports().ticker();
     this.log = division.progress();
+    this.disk = setup.disk();
+    // Not the commit index, which rises before an installed snapshot is durable.
+    disk.follow(division::appliedIndex);
     this.addressUpdate = new AddressUpdate(division, setup.addresses(), stateMachine::applied);
     this.leaders = new LeaderWatch(division::leader, setup.ports().ticker());
     this.electionMillisMax = setup.config().limits().get(Limit.ELECTION_MILLIS_MAX);
@@ -97,6 +104,7 @@ final class MemberWatches implements AutoCloseable {
             new ExchangeClient(setup.transport(), setup.peerIdentity()),
             peerHealth,
             membership,
+            disk,
             setup.ports().ticker());
     this.rollCall =
         new RollCall(rollCallProbes::others, rollCallProbes::send, setup.ports().ticker());
@@ -143,6 +151,8 @@ final class MemberWatches implements AutoCloseable {
     Recurring.run(diskTimer, "finish a move", MOVE_MILLIS, addressUpdate::poll);
     Recurring.run(timer, "record the members' progress", PROGRESS_MILLIS, progress::poll);
     Recurring.run(diskTimer, "save the members' progress", PROGRESS_MILLIS, progress::save);
+    Recurring.run(diskTimer, "save the sightings", PROGRESS_MILLIS, disk::saveIfPossible);
+    Recurring.run(recordTimer, "record its own progress", PROGRESS_MILLIS, disk::keepRecord);
   }
 
   private void poll(ElectionWatch election) {
@@ -192,6 +202,7 @@ final class MemberWatches implements AutoCloseable {
     healthTimer.shutdownNow();
     timer.shutdownNow();
     diskTimer.shutdownNow();
+    recordTimer.shutdown();
     rollCallProbes.close();
   }
 }

@@ -8,6 +8,7 @@ import io.tidemark.core.value.NodeName;
 import io.tidemark.node.cluster.exchange.Dismiss;
 import io.tidemark.node.cluster.exchange.Probe;
 import io.tidemark.node.cluster.start.AddressBook;
+import io.tidemark.node.cluster.start.UnfinishedRemoval;
 import io.tidemark.node.cluster.tls.PeerTransport;
 import io.tidemark.node.config.HostPort;
 import io.tidemark.node.config.identity.DataDirectory;
@@ -19,6 +20,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
 
 /**
  * Keeps the identity file in sync with the current configuration, so that the next start probes the
@@ -27,12 +29,15 @@ import java.util.concurrent.atomic.AtomicBoolean;
  * <ol>
  *   <li>A joining node becomes a member with the first configuration after its admission that
  *       contains it. Older configurations in the log refer to an earlier member of the same name.
- *   <li>A member halts when a later configuration omits it. The first such is joint, and an
- *       election under it can need this member's vote, so it waits a moment unless it is dismissed.
+ *   <li>A member halts when the leader dismisses it, or a peer reports a later configuration
+ *       without it. For a voter, both happen only once the final configuration is committed (see
+ *       {@link UnfinishedRemoval}). Its own log shows at most the joint one, under which an
+ *       election can need its vote.
  * </ol>
  */
 final class MembershipWatch {
 
+  /** A member of release 1.4.0 reports a removal while it is still joint. */
   private static final Executor AFTER_AN_ELECTION =
       CompletableFuture.delayedExecutor(5, TimeUnit.SECONDS);
 
@@ -41,6 +46,7 @@ final class MembershipWatch {
   private final FaultHandler faults;
   private final PeerTransport transport;
   private final AtomicBoolean halting = new AtomicBoolean();
+  private final AtomicLong reportedIndex = new AtomicLong(-1);
 
   MembershipWatch(
       DataDirectory directory,
@@ -60,13 +66,7 @@ final class MembershipWatch {
       addressBook.catchUp(addresses(cluster.members()), cluster.members().index());
       Identity known = directory.identity().orElseThrow();
       addressBook.retire(known.members().peers(), after(known, cluster).members().peers());
-      Identity identity = directory.update(before -> after(before, cluster));
-      Membership members = cluster.members();
-      if (identity.phase() == Identity.Phase.FORMED
-          && members.index() > identity.members().index()
-          && !members.contains(identity.node())) {
-        haltSoon(identity, members.index());
-      }
+      directory.update(before -> after(before, cluster));
     } catch (IOException e) {
       faults.halt(
           new Fault(
@@ -89,16 +89,25 @@ final class MembershipWatch {
     return new Dismiss.Response(meant);
   }
 
+  /** Returns whether a peer has reported a later membership, which may omit this node. */
+  boolean isBehind() {
+    return reportedIndex.get() > directory.identity().orElseThrow().members().index();
+  }
+
   /**
-   * Halts if a peer reports a later membership without this node. A voter that is being removed
-   * holds no elections, so nothing else would tell it if the leader's notice was lost.
+   * Halts if a peer reports a later membership without this node, in case the leader's notice was
+   * lost. A brief report has no members, and only shows whether this node {@link #isBehind}.
    */
   void onReport(Probe.Response peer) {
     Identity identity = directory.identity().orElseThrow();
-    if (identity.phase() == Identity.Phase.FORMED
-        && peer.phase() == Probe.Phase.FORMED
-        && identity.clusterId().equals(peer.clusterId())
-        && peer.membersIndex() > identity.members().index()
+    if (identity.phase() != Identity.Phase.FORMED
+        || peer.phase() != Probe.Phase.FORMED
+        || !identity.clusterId().equals(peer.clusterId())
+        || peer.membersIndex() <= identity.members().index()) {
+      return;
+    }
+    reportedIndex.accumulateAndGet(peer.membersIndex(), Math::max);
+    if (!peer.peers().isEmpty()
         && !String.valueOf(identity.members().peers().get(identity.node()))
             .equals(peer.peers().get(identity.node().value()))) {
       haltSoon(identity, peer.membersIndex());

@@ -31,7 +31,6 @@ import io.tidemark.node.cluster.peer.Peers;
 import io.tidemark.node.cluster.peer.PendingMember;
 import io.tidemark.node.cluster.peer.ReceivedClocks;
 import io.tidemark.node.cluster.peer.SnapshotResult;
-import io.tidemark.node.cluster.read.ReadIndexes;
 import io.tidemark.node.config.HostPort;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -158,14 +157,6 @@ final class PeerSurvey implements Peers {
       clocks.put(division.self(), CompletableFuture.completedFuture(0L));
     }
     return clocks;
-  }
-
-  /** See {@link ReadIndexes.Raft#askForTerms}. */
-  Map<NodeName, CompletableFuture<Long>> askForTerms(long timeoutMillis) {
-    Map<NodeName, CompletableFuture<Long>> terms = new TreeMap<>();
-    inquireOthers(timeoutMillis)
-        .forEach((name, status) -> terms.put(name, status.thenApply(Inquiry.Response::term)));
-    return terms;
   }
 
   @Override

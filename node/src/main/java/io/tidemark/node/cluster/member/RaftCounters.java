@@ -2,15 +2,14 @@ package io.tidemark.node.cluster.member;
 
 import io.tidemark.clock.Ticker;
 import io.tidemark.core.value.NodeName;
-import io.tidemark.node.cluster.counter.CounterRounds;
 import io.tidemark.node.cluster.counter.CounterRoute;
 import io.tidemark.node.cluster.counter.TermInquiries;
 import io.tidemark.node.cluster.exchange.CounterExchange;
 import io.tidemark.node.cluster.exchange.CounterFrames;
 import io.tidemark.node.cluster.exchange.CounterStreams;
-import io.tidemark.node.cluster.exchange.ExchangeClient;
 import io.tidemark.node.cluster.read.CatchUp;
 import io.tidemark.node.cluster.read.ReadIndexes;
+import io.tidemark.node.cluster.read.Rounds;
 import io.tidemark.node.config.HostPort;
 import io.tidemark.node.log.StateReader;
 import io.tidemark.node.log.counter.CounterCall;
@@ -27,8 +26,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ScheduledExecutorService;
 import org.jspecify.annotations.Nullable;
 
-/** Connects the ordered counters to this member's Raft server and to its peers. */
-final class RaftCounters implements CounterRoute.Member, CounterExchange {
+/** Connects ordered counters and read indexes to this member's Raft server and to its peers. */
+final class RaftCounters implements CounterRoute.Member, ReadIndexes.Raft, CounterExchange {
 
   private static final long POLL_MILLIS = 50;
   private static final long SWEEP_MILLIS = 5_000;
@@ -37,23 +36,27 @@ final class RaftCounters implements CounterRoute.Member, CounterExchange {
   private final CatchUp catchUp;
   private final CounterStreams streams;
   private final TermInquiries inquiries = new TermInquiries(this::isMajorityWithSelf);
+  private final ReadIndexes indexes = new ReadIndexes(this);
   private final LeaderCounters held;
   private final CounterRoute route;
-  private final CounterRounds rounds;
+  private final OrderedCounters rounds;
 
   RaftCounters(
-      Division division, ExchangeClient client, CatchUp catchUp, StateReader state, Ticker ticker) {
+      Division division,
+      CounterStreams streams,
+      CatchUp catchUp,
+      StateReader state,
+      Ticker ticker) {
     this.division = division;
     this.catchUp = catchUp;
-    this.streams = new CounterStreams(client, ticker);
+    this.streams = streams;
     this.held = new LeaderCounters(state, division::term, ticker);
-    ReadIndexes indexes = new ReadIndexes(new ReadIndexQuorum(division, _ -> askForTerms()));
     this.route = new CounterRoute(this, indexes, held, Thread::startVirtualThread);
-    this.rounds = new CounterRounds(route::send, ticker);
+    this.rounds = Rounds.ofCounters(route::send, ticker);
   }
 
   void watch(ScheduledExecutorService timer) {
-    Recurring.run(timer, "time out counter requests", POLL_MILLIS, () -> streams.poll(leader()));
+    Recurring.run(timer, "time out streamed requests", POLL_MILLIS, () -> streams.poll(leader()));
     Recurring.run(timer, "ask all voters again", POLL_MILLIS, inquiries::poll);
     Recurring.run(timer, "forget idle counters", SWEEP_MILLIS, () -> held.sweep(term()));
   }
@@ -62,11 +65,16 @@ final class RaftCounters implements CounterRoute.Member, CounterExchange {
     return rounds;
   }
 
+  ReadIndexes indexes() {
+    return indexes;
+  }
+
   LeaderCounters held() {
     return held;
   }
 
-  private Map<NodeName, CompletableFuture<Long>> askForTerms() {
+  @Override
+  public Map<NodeName, CompletableFuture<Long>> askForTerms() {
     Map<NodeName, HostPort> others = new HashMap<>(division.voters());
     others.remove(self());
     return inquiries.ask(
@@ -83,6 +91,26 @@ final class RaftCounters implements CounterRoute.Member, CounterExchange {
     Set<NodeName> all = new HashSet<>(others);
     all.add(self());
     return division.isMajority(all);
+  }
+
+  @Override
+  public boolean isMajority(Set<NodeName> members) {
+    return division.isMajority(members);
+  }
+
+  @Override
+  public boolean isLeaderReady() {
+    return division.isLeaderReady();
+  }
+
+  @Override
+  public long commitIndex() {
+    return division.commitIndex();
+  }
+
+  @Override
+  public CompletableFuture<Long> readIndex(Map<NodeName, Long> reported) {
+    return indexes.confirm(reported);
   }
 
   @Override
@@ -116,8 +144,8 @@ final class RaftCounters implements CounterRoute.Member, CounterExchange {
   }
 
   @Override
-  public CompletableFuture<?> serve(List<CounterCall> group, Map<NodeName, Long> votes) {
-    return route.serve(group, votes);
+  public CompletableFuture<?> serve(List<CounterCall> group, Map<NodeName, Long> reported) {
+    return route.serve(group, reported);
   }
 
   @Override

@@ -9,6 +9,7 @@ import io.tidemark.core.state.View;
 import io.tidemark.core.value.IncarnationNumber;
 import io.tidemark.core.value.LogPosition;
 import io.tidemark.core.value.NodeName;
+import io.tidemark.node.cluster.exchange.CounterStreams;
 import io.tidemark.node.cluster.exchange.ExchangeClient;
 import io.tidemark.node.cluster.exchange.HandOver;
 import io.tidemark.node.cluster.exchange.PeerIdentity;
@@ -24,7 +25,8 @@ import io.tidemark.node.cluster.process.LeaderClocks;
 import io.tidemark.node.cluster.process.VoterClocks;
 import io.tidemark.node.cluster.read.CatchUp;
 import io.tidemark.node.cluster.read.ReadIndexes;
-import io.tidemark.node.cluster.read.ReadPoints;
+import io.tidemark.node.cluster.read.Rounds;
+import io.tidemark.node.cluster.start.OlderDiskGuard;
 import io.tidemark.node.cluster.start.PeerProgressStore;
 import io.tidemark.node.cluster.start.SecondClusterGuard;
 import io.tidemark.node.cluster.start.SkipAgreement;
@@ -51,6 +53,7 @@ import java.time.InstantSource;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
+import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -63,6 +66,7 @@ public final class RaftMember implements LocalMember, AutoCloseable {
   private final DataDirectory directory;
   private final MemberFiles files;
   private final PeerProgressStore progressStore;
+  private final OlderDiskGuard olderDisk;
   private final LocalRaft raft;
   private final ReplicaStateMachine stateMachine;
   private final ExchangeClient client;
@@ -70,7 +74,7 @@ public final class RaftMember implements LocalMember, AutoCloseable {
   private final Division division;
   private final PendingSubmissions pending;
   private final LogRoute route;
-  private final ReadPoints readPoints;
+  private final LongFunction<CompletableFuture<ReadPoint>> reads;
   private final RaftCounters counters;
   private final Leadership leadership;
   private final LeadershipService leadershipService;
@@ -92,6 +96,7 @@ public final class RaftMember implements LocalMember, AutoCloseable {
             directory.replica().resolve("snapshots"),
             setup.ports().self().clockMillis());
     this.progressStore = setup.progressStore();
+    this.olderDisk = setup.disk();
     this.raft = raft;
     this.stateMachine = raft.stateMachine();
     this.client = new ExchangeClient(setup.transport(), setup.peerIdentity());
@@ -117,11 +122,12 @@ public final class RaftMember implements LocalMember, AutoCloseable {
     this.peers = survey;
     CatchUp catchUp =
         new CatchUp(raft.waits(), this::appliedIndex, division::commitIndex, division::catchUp);
-    ReadIndexes indexes = new ReadIndexes(new ReadIndexQuorum(division, survey::askForTerms));
-    ReadRounds rounds = new ReadRounds(division, client, indexes, catchUp, stateMachine::applied);
-    this.readPoints = ReadPoints.overlapping(rounds::round);
-    this.counters =
-        new RaftCounters(division, client, catchUp, stateMachine::read, setup.ports().ticker());
+    Ticker ticker = setup.ports().ticker();
+    CounterStreams streams = new CounterStreams(client, ticker);
+    this.counters = new RaftCounters(division, streams, catchUp, stateMachine::read, ticker);
+    ReadIndexes indexes = counters.indexes();
+    ReadRounds rounds = new ReadRounds(division, streams, indexes, catchUp, stateMachine::applied);
+    this.reads = Rounds.ofReads(rounds::round, Rounds.RUNNING_MAX, ticker);
     InstantSource wall = () -> Instant.ofEpochMilli(setup.ports().self().clockMillis());
     this.watches =
         new MemberWatches(setup, division, stateMachine, peerHealth, raft.membership(), wall);
@@ -173,7 +179,6 @@ public final class RaftMember implements LocalMember, AutoCloseable {
         watches.newLeadershipService(
             new LeadershipPorts(watches.progress(), archiver, survey, leadership),
             setup.config().zones());
-    Ticker ticker = setup.ports().ticker();
     VoterClocks clocks =
         new VoterClocks(
             division.self(), survey::voterClocks, survey::heartbeatClocks, wall, ticker);
@@ -183,7 +188,6 @@ public final class RaftMember implements LocalMember, AutoCloseable {
                 division,
                 submitter,
                 new LeaderClocks(division.self(), clocks, submitter::submit, wall, ticker),
-                indexes,
                 counters,
                 catchUp,
                 leadership,
@@ -269,6 +273,11 @@ public final class RaftMember implements LocalMember, AutoCloseable {
   /** Returns whether this node has been admitted but is not a member yet. */
   public boolean isJoining() {
     return directory.identity().orElseThrow().phase() == Identity.Phase.JOINING;
+  }
+
+  /** See {@link OlderDiskGuard#recordFault}. */
+  public Optional<String> recordFault() {
+    return olderDisk.recordFault();
   }
 
   /** Returns the sizes of this node's files. */
@@ -361,7 +370,7 @@ public final class RaftMember implements LocalMember, AutoCloseable {
 
   @Override
   public CompletableFuture<ReadPoint> readPoint(long timeoutMillis) {
-    return readPoints.read(timeoutMillis);
+    return reads.apply(timeoutMillis);
   }
 
   @Override
@@ -446,6 +455,7 @@ public final class RaftMember implements LocalMember, AutoCloseable {
     RaftResponderCheck.unregister(peerIdentity);
     try {
       raft.stop();
+      olderDisk.close();
       progressStore.save();
       directory.close();
     } catch (InterruptedException e) {

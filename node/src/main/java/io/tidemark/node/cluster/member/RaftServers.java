@@ -8,6 +8,7 @@ import io.tidemark.node.config.Limit;
 import io.tidemark.node.config.NodeLimits;
 import io.tidemark.node.config.identity.Identity;
 import io.tidemark.replica.ratis.Admission;
+import io.tidemark.replica.ratis.CommittedEntries;
 import io.tidemark.replica.ratis.PeerRoutes;
 import io.tidemark.replica.ratis.RaftSettings;
 import io.tidemark.replica.ratis.ReplicaStateMachine;
@@ -53,6 +54,8 @@ final class RaftServers {
     setup.transport().configureClient(parameters);
     PeerRoutes.setAddresses(parameters, setup.addresses());
     admissionOf(identity).addTo(parameters);
+    new CommittedEntries(setup.disk()::heldIndex, setup.directory().root(), setup.ports().faults())
+        .addTo(parameters);
     return RaftServer.newBuilder()
         .setServerId(RaftPeerId.valueOf(identity.node().value()))
         .setGroup(

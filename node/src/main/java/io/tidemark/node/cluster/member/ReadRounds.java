@@ -2,14 +2,16 @@ package io.tidemark.node.cluster.member;
 
 import io.tidemark.core.value.LogPosition;
 import io.tidemark.core.value.NodeName;
-import io.tidemark.node.cluster.exchange.ExchangeClient;
-import io.tidemark.node.cluster.exchange.PeerRpc;
+import io.tidemark.node.cluster.exchange.CounterFrames;
+import io.tidemark.node.cluster.exchange.CounterStreams;
 import io.tidemark.node.cluster.exchange.ReadIndex;
 import io.tidemark.node.cluster.read.CatchUp;
 import io.tidemark.node.cluster.read.ReadIndexes;
 import io.tidemark.node.config.HostPort;
 import io.tidemark.node.log.ReplicatedLog.ReadPoint;
 import io.tidemark.node.support.failure.Causes;
+import java.io.IOException;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
@@ -25,19 +27,19 @@ final class ReadRounds {
   private static final long LEARN_MILLIS_MAX = 20;
 
   private final Division division;
-  private final ExchangeClient client;
+  private final CounterStreams streams;
   private final ReadIndexes indexes;
   private final CatchUp catchUp;
   private final Supplier<LogPosition> applied;
 
   ReadRounds(
       Division division,
-      ExchangeClient client,
+      CounterStreams streams,
       ReadIndexes indexes,
       CatchUp catchUp,
       Supplier<LogPosition> applied) {
     this.division = division;
-    this.client = client;
+    this.streams = streams;
     this.indexes = indexes;
     this.catchUp = catchUp;
     this.applied = applied;
@@ -54,23 +56,26 @@ final class ReadRounds {
   private CompletableFuture<Long> readIndex() {
     @Nullable NodeName leader = division.leader();
     if (division.self().equals(leader)) {
-      return indexes.confirm(PART_MILLIS_MAX);
+      return indexes.confirm(Map.of());
     }
     @Nullable HostPort address = leader == null ? null : division.voters().get(leader);
     return leader == null || address == null
         ? CompletableFuture.completedFuture(ReadIndexes.UNCONFIRMED)
-        : client
-            .call(
+        : streams
+            .readIndex(
                 leader,
                 address,
-                PeerRpc.READ_INDEX,
-                new ReadIndex.Request(division.clusterId(), PART_MILLIS_MAX),
-                PART_MILLIS_MAX)
-            .thenCompose(this::learnCommit);
+                division.term(),
+                new ReadIndex.Request(division.clusterId(), PART_MILLIS_MAX))
+            // Catching up calls Ratis, which an event loop must not wait for.
+            .thenComposeAsync(this::learnCommit, Thread::startVirtualThread);
   }
 
   /** Saves the round trip in which {@link CatchUp} would request the commit index. */
   private CompletableFuture<Long> learnCommit(ReadIndex.Response response) {
+    if (response.term() == CounterFrames.NO_TERM) {
+      return CompletableFuture.failedFuture(new IOException("it is silent or can't be reached"));
+    }
     if (response.index() == ReadIndexes.UNCONFIRMED || response.term() <= 0) {
       return CompletableFuture.completedFuture(response.index());
     }

@@ -7,6 +7,7 @@ import io.tidemark.node.cluster.exchange.PeerRpc;
 import io.tidemark.node.cluster.exchange.Probe;
 import io.tidemark.node.cluster.leadership.PeerHealth;
 import io.tidemark.node.cluster.peer.MemberHealth;
+import io.tidemark.node.cluster.start.OlderDiskGuard;
 import io.tidemark.node.cluster.watch.RollCall;
 import io.tidemark.node.config.HostPort;
 import java.util.Map;
@@ -21,6 +22,7 @@ import java.util.concurrent.TimeUnit;
  * @param client used for nothing else
  * @param largeClient used only for the large requests, because a lost packet blocks its connection
  * @param health receives the reports in the responses
+ * @param disk has the sighting that each member is sent, and receives its next one
  */
 record RollCallProbes(
     Division division,
@@ -28,6 +30,7 @@ record RollCallProbes(
     ExchangeClient largeClient,
     PeerHealth health,
     MembershipWatch membership,
+    OlderDiskGuard disk,
     Ticker ticker) {
 
   private static final long CONNECTING_MILLIS_MAX = 1_000;
@@ -47,8 +50,13 @@ record RollCallProbes(
   }
 
   CompletableFuture<?> send(NodeName member, HostPort address) {
-    boolean leaving = division.isLeaving();
-    Probe.Request request = new Probe.Request(division.self().value(), !leaving, null);
+    Probe.Request request =
+        new Probe.Request(
+            division.self().value(),
+            !membership.isBehind(),
+            null,
+            disk.others().get(member.value()),
+            null);
     long millisMax = client.hasConnection(address) ? CONNECTED_MILLIS_MAX : CONNECTING_MILLIS_MAX;
     long sentNanos = ticker.nanos();
     return client
@@ -66,15 +74,20 @@ record RollCallProbes(
           }
           if (thrown != null) {
             client.disconnect(address);
-          } else if (leaving) {
+          } else {
+            disk.record(member, response);
             membership.onReport(response);
           }
         });
   }
 
-  /** Tests whether full packets arrive. Never fails, because it needs no quick retry. */
+  /**
+   * Tests whether full packets arrive, and carries the sightings of all members. Never fails,
+   * because it needs no quick retry.
+   */
   CompletableFuture<?> sendLarge(NodeName member, HostPort address) {
-    Probe.Request request = new Probe.Request(division.self().value(), true, PADDING);
+    Probe.Request request =
+        new Probe.Request(division.self().value(), true, PADDING, null, disk.othersFor(member));
     return largeClient
         .call(member, address, PeerRpc.PROBE, request, CONNECTED_MILLIS_MAX)
         .handle((response, thrown) -> {

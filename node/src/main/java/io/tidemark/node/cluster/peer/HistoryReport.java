@@ -6,12 +6,14 @@ import java.util.Objects;
 import java.util.Optional;
 
 /**
- * What a member reports for comparing the replicas' histories. Serialized between nodes.
+ * What a member reports for comparing the replicas' tables. Serialized between nodes.
  *
  * @param samples its totals at a few log indexes, newest first
  * @param differsFrom the members whose totals differed from its own when they were last compared
+ * @param copied whether it was filled from another member's snapshot, and has not agreed with all
+ *     voters since
  */
-public record HistoryReport(List<Sample> samples, List<String> differsFrom) {
+public record HistoryReport(List<Sample> samples, List<String> differsFrom, boolean copied) {
 
   public HistoryReport {
     samples = List.copyOf(samples);
@@ -24,7 +26,7 @@ public record HistoryReport(List<Sample> samples, List<String> differsFrom) {
   }
 
   /**
-   * The totals of the history after one log entry.
+   * The totals of the tables after one log entry.
    *
    * @param tables by table name, including empty tables
    */

@@ -17,7 +17,8 @@ import org.jspecify.annotations.Nullable;
  * @param upgrade its supported feature level and upgrade mode; null if unknown
  * @param zones its zone settings; null if unknown
  * @param formsAlone whether its settings let it form a cluster by itself if it loses its data
- * @param recordFault why it has no record of its cluster outside its data directory; null if it has
+ * @param recordFault why its records outside its data directory can't be relied on; null if they
+ *     can
  */
 public record Vitals(
     boolean draining,

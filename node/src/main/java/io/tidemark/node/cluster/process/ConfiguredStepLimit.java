@@ -47,7 +47,7 @@ public final class ConfiguredStepLimit {
   }
 
   private static boolean canRecordLimit(View view) {
-    return view.cluster().featureLevel() >= FeatureLevel.CLOCK_LEADS
+    return view.cluster().featureLevel() >= FeatureLevel.SERVED_MIN
         && !TimeStepRecord.of(view).isHeld();
   }
 }

@@ -2,6 +2,7 @@ package io.tidemark.node.cluster.process;
 
 import io.tidemark.core.document.RefRecord;
 import io.tidemark.core.limit.TableLimits;
+import io.tidemark.core.series.UnprintedSeries;
 import io.tidemark.core.state.IdempotencyBatch;
 import io.tidemark.core.state.View;
 import io.tidemark.core.transaction.TransactionRecord;
@@ -91,6 +92,7 @@ public final class DiskWatch implements DiskGuard {
 
   private static long records(View view) {
     return TableLimits.used(view, RefRecord.TABLE)
+        + TableLimits.used(view, UnprintedSeries.TABLE)
         + TableLimits.used(view, TransactionRecord.TABLE)
         + TableLimits.used(view, IdempotencyBatch.TABLE);
   }

@@ -11,17 +11,19 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Compares this node's history with the other members' at equal log indexes.
+ * Compares the totals of this node's tables, the history and the marks, with the other members' at
+ * equal log indexes.
  *
  * <ol>
  *   <li>A node halts if a majority of the voters agree with each other and differ from it. So a
  *       corrupt minority never stops a healthy node.
+ *   <li>A voter that was filled from a snapshot doesn't count towards that majority until it has
+ *       agreed with all voters, because it shares the sender's mistakes.
  *   <li>Any other difference is reported until a later comparison with that member succeeds.
  * </ol>
  *
@@ -32,22 +34,32 @@ public final class HistoryComparison {
   private static final Logger LOG = LoggerFactory.getLogger(HistoryComparison.class);
 
   private final NodeName self;
-  private final Supplier<List<Sample>> samples;
+  private final OwnState state;
   private final FaultHandler faults;
   private volatile List<String> differsFrom = List.of();
 
-  /**
-   * @param samples returns this node's samples, newest first
-   */
-  public HistoryComparison(NodeName self, Supplier<List<Sample>> samples, FaultHandler faults) {
+  /** Port: this node's side of the comparison. */
+  public interface OwnState {
+
+    /** Returns the samples, newest first. */
+    List<Sample> samples();
+
+    /** See {@link HistoryReport#copied}. */
+    boolean isCopy();
+
+    /** Notes that every voter had the same totals as this node. Must not block. */
+    void allAgreedAt(long index);
+  }
+
+  public HistoryComparison(NodeName self, OwnState state, FaultHandler faults) {
     this.self = self;
-    this.samples = samples;
+    this.state = state;
     this.faults = faults;
   }
 
   /** Returns what this node reports to its peers. */
   public HistoryReport report() {
-    return new HistoryReport(samples.get(), differsFrom);
+    return new HistoryReport(state.samples(), differsFrom, state.isCopy());
   }
 
   /**
@@ -72,9 +84,19 @@ public final class HistoryComparison {
     List<MemberStatus> voters =
         members.stream().filter(member -> member.role() == MemberStatus.Role.VOTER).toList();
     own.stream()
+        .filter(sample -> voters.stream().allMatch(voter -> agrees(sample, voter)))
+        .findFirst()
+        .ifPresent(sample -> state.allAgreedAt(sample.index()));
+    own.stream()
         .flatMap(sample -> outvoted(sample, voters).stream())
         .findFirst()
         .ifPresent(faults::halt);
+  }
+
+  private static boolean agrees(Sample own, MemberStatus member) {
+    return sampleOf(member, own.index())
+        .filter(other -> own.differences(other).isEmpty())
+        .isPresent();
   }
 
   /** Compares the newest common sample. Without one, the previous result stands. */
@@ -104,7 +126,9 @@ public final class HistoryComparison {
   private static Optional<Fault> outvoted(Sample own, List<MemberStatus> voters) {
     Map<NodeName, Sample> differing = new TreeMap<>();
     for (MemberStatus voter : voters) {
-      sampleOf(voter, own.index())
+      reportOf(voter)
+          .filter(report -> !report.copied())
+          .flatMap(report -> report.at(own.index()))
           .filter(sample -> !own.differences(sample).isEmpty())
           .ifPresent(sample -> differing.put(voter.name(), sample));
     }

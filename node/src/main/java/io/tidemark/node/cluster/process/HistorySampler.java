@@ -3,13 +3,13 @@ package io.tidemark.node.cluster.process;
 import io.tidemark.core.command.Entry;
 import io.tidemark.core.command.Reply;
 import io.tidemark.core.state.ClusterRecord;
-import io.tidemark.core.state.TableId;
 import io.tidemark.core.value.LogPosition;
 import io.tidemark.node.cluster.peer.HistoryReport.Sample;
 import io.tidemark.node.cluster.peer.HistoryReport.Totals;
 import io.tidemark.replica.apply.AppliedListener;
-import io.tidemark.store.HistoryTotals;
+import io.tidemark.replica.disk.CopyMarker;
 import io.tidemark.store.TableTotals;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -17,35 +17,57 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
- * Records the totals of the history at log indexes that all members choose alike: the latest
+ * Records the totals of all tables at log indexes that all members choose alike: the latest
  * multiple of 16, of 256, and so on. Members that are close have a recent sample in common, and
  * those that are far apart an older one.
  *
  * <p>Only the apply thread notifies it; any thread may read the samples.
  */
-public final class HistorySampler implements AppliedListener {
+public final class HistorySampler implements AppliedListener, HistoryComparison.OwnState {
+
+  private static final Logger LOG = LoggerFactory.getLogger(HistorySampler.class);
 
   private static final long[] INTERVALS = {EXACT_INTERVAL, 1 << 8, 1 << 12, 1 << 16, 1 << 20};
 
   private final AppliedListener next;
-  private final Supplier<HistoryTotals> totals;
+  private final Supplier<Map<String, TableTotals>> totals;
+  private final CopyMarker copyMarker;
   private final @Nullable Sample[] latest = new Sample[INTERVALS.length];
   private volatile List<Sample> samples = List.of();
+  private volatile boolean copied;
+  private volatile long agreedIndex = -1;
+
+  /** The index of the state that was loaded last. */
+  private long loadedIndex;
 
   /**
    * @param next receives all notifications
-   * @param totals returns the totals after the entry that was just applied
+   * @param totals returns the tables' totals after the entry that was just applied
    */
-  public HistorySampler(AppliedListener next, Supplier<HistoryTotals> totals) {
+  public HistorySampler(
+      AppliedListener next, Supplier<Map<String, TableTotals>> totals, CopyMarker copyMarker) {
     this.next = next;
     this.totals = totals;
+    this.copyMarker = copyMarker;
   }
 
-  /** Returns the samples, newest first. */
+  @Override
   public List<Sample> samples() {
     return samples;
+  }
+
+  @Override
+  public boolean isCopy() {
+    return copied;
+  }
+
+  @Override
+  public void allAgreedAt(long index) {
+    agreedIndex = index;
   }
 
   @Override
@@ -55,7 +77,10 @@ public final class HistorySampler implements AppliedListener {
     if (index <= 0 || index % INTERVALS[0] != 0) {
       return;
     }
-    Sample sample = sampleOf(index, totals.get());
+    if (copied && agreedIndex >= loadedIndex) {
+      clearCopyMarker();
+    }
+    Sample sample = sampleAt(index);
     List<Sample> all = new ArrayList<>(List.of(sample));
     for (int i = 0; i < INTERVALS.length; i++) {
       Sample older = latest[i];
@@ -68,12 +93,9 @@ public final class HistorySampler implements AppliedListener {
     samples = List.copyOf(all);
   }
 
-  private static Sample sampleOf(long index, HistoryTotals totals) {
+  private Sample sampleAt(long index) {
     Map<String, Totals> tables = new HashMap<>();
-    for (TableId<?, ?> table : HistoryTotals.COMPARABLE) {
-      TableTotals own = totals.of(table);
-      tables.put(table.name(), new Totals(own.rows(), own.hash()));
-    }
+    totals.get().forEach((name, own) -> tables.put(name, new Totals(own.rows(), own.hash())));
     return new Sample(index, tables);
   }
 
@@ -82,7 +104,18 @@ public final class HistorySampler implements AppliedListener {
   public void stateReplaced(ClusterRecord cluster) {
     Arrays.fill(latest, null);
     samples = List.of();
+    copied = copyMarker.isSet();
+    loadedIndex = cluster.applied().index();
     next.stateReplaced(cluster);
+  }
+
+  private void clearCopyMarker() {
+    copied = false;
+    try {
+      copyMarker.clear();
+    } catch (IOException e) {
+      LOG.warn("could not record that all voters agree with this node's state", e);
+    }
   }
 
   @Override

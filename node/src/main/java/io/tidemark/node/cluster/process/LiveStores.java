@@ -3,9 +3,10 @@ package io.tidemark.node.cluster.process;
 import io.tidemark.core.state.Store;
 import io.tidemark.crypto.DataKey;
 import io.tidemark.replica.live.StoreFactory;
-import io.tidemark.store.HistoryTotals;
 import io.tidemark.store.HybridStore;
+import io.tidemark.store.TableTotals;
 import java.nio.file.Path;
+import java.util.Map;
 import java.util.Objects;
 import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
@@ -65,8 +66,8 @@ public final class LiveStores implements StoreFactory {
   }
 
   /** Returns the totals after the last applied entry. Only the apply thread may call it. */
-  public HistoryTotals historyTotals() {
-    return Objects.requireNonNull(latest, "no store is open").historyTotals();
+  public Map<String, TableTotals> comparableTotals() {
+    return Objects.requireNonNull(latest, "no store is open").comparableTotals();
   }
 
   private long measure(ToLongFunction<HybridStore> size) {

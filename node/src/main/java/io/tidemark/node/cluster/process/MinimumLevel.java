@@ -13,11 +13,11 @@ import io.tidemark.node.cluster.peer.Peers;
 import io.tidemark.node.log.Proposer;
 import io.tidemark.node.log.StateReader;
 import io.tidemark.node.service.request.RequestContext;
+import io.tidemark.node.support.schedule.Attempts;
 import java.util.List;
 import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 
 /**
@@ -32,7 +32,6 @@ import java.util.stream.Collectors;
  */
 public final class MinimumLevel {
 
-  private static final long RETRY_MILLIS = 100;
   private static final long STATUS_MILLIS_MAX = 1_000;
 
   private final StateReader state;
@@ -40,7 +39,6 @@ public final class MinimumLevel {
   private final Proposer proposer;
   private final FaultHandler faults;
   private final ScheduledExecutorService scheduler;
-  private final CompletableFuture<Void> done = new CompletableFuture<>();
   private volatile boolean reached;
 
   public MinimumLevel(
@@ -96,26 +94,14 @@ public final class MinimumLevel {
    * have caught up.
    */
   public CompletableFuture<Void> start() {
-    attempt();
-    return done;
+    return Attempts.until(this::isReached, () -> raise().exceptionally(_ -> null), scheduler);
   }
 
-  private void attempt() {
-    if (isReached()) {
-      done.complete(null);
-      return;
-    }
+  private CompletableFuture<?> raise() {
     int agreed = state.read(MinimumLevel::announcedByAllVoters);
-    CompletableFuture<?> step =
-        agreed < FeatureLevel.SERVED_MIN
-            ? exitBesideEarlierRelease()
-            : proposer.propose(
-                new IncarnationCommand.FinishUpgrade(agreed), RequestContext.ofNode());
-    var _ = step.whenComplete((_, _) -> retry());
-  }
-
-  private void retry() {
-    var _ = scheduler.schedule(this::attempt, RETRY_MILLIS, TimeUnit.MILLISECONDS);
+    return agreed < FeatureLevel.SERVED_MIN
+        ? exitBesideEarlierRelease()
+        : proposer.propose(new IncarnationCommand.FinishUpgrade(agreed), RequestContext.ofNode());
   }
 
   /** A cluster that is still forming has no level yet. */
@@ -151,7 +137,7 @@ public final class MinimumLevel {
   public static Fault tooLow(int level, String who) {
     return new Fault(
         Fault.Cause.LEVEL_TOO_LOW,
-        "the cluster is at feature level %d, this version needs %d, and %s. Start the former version here, upgrade every node to 1.3.0, and run 'tidemark upgrade finish'; or stop all nodes, and start them with this version"
+        "the cluster is at feature level %d, this version needs %d, and %s. Start the former version here, upgrade to each release in turn, and run 'tidemark upgrade finish' after each; or stop all nodes, and start them with this version"
             .formatted(level, FeatureLevel.SERVED_MIN, who),
         null);
   }

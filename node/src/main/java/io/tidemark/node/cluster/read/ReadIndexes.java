@@ -17,10 +17,10 @@ import java.util.concurrent.ConcurrentHashMap;
  * contacting the followers again (ReadIndexHeartbeats.ackedCommitIndex). A deposed leader that has
  * not noticed yet would serve stale reads. This class contacts the voters in every round.
  *
- * <p>Correctness: every counted voter was contacted after the commit index was read, and its term
- * is no later than this leader's. If a leader of a later term had committed anything before the
- * read began, a majority would have voted for it, and one of those voters would be among the
- * counted ones.
+ * <p>Correctness: every counted voter has read its term after the read began, and that term is no
+ * later than this leader's. If a leader of a later term had committed anything before the read
+ * began, a majority would have voted for it, and one of those voters would be among the counted
+ * ones.
  */
 public final class ReadIndexes {
 
@@ -43,25 +43,23 @@ public final class ReadIndexes {
 
     boolean isMajority(Set<NodeName> members);
 
-    /** Asks every other voter for its term. A future fails or is negative if a voter has none. */
-    Map<NodeName, CompletableFuture<Long>> askForTerms(long timeoutMillis);
+    /**
+     * Asks the other voters for their terms. Each future completes within a bounded time, and fails
+     * or is negative if its voter reports none.
+     */
+    Map<NodeName, CompletableFuture<Long>> askForTerms();
   }
 
   public ReadIndexes(Raft raft) {
     this.raft = raft;
   }
 
-  /** Completes normally, within the timeout, with an index or {@link #UNCONFIRMED}. */
-  public CompletableFuture<Long> confirm(long timeoutMillis) {
-    return confirm(timeoutMillis, Map.of());
-  }
-
   /**
-   * Like {@link #confirm(long)}.
+   * Completes normally, within a bounded time, with an index or {@link #UNCONFIRMED}.
    *
-   * @param votes terms that members have read after the read began
+   * @param reported terms that members have read after the read began
    */
-  public CompletableFuture<Long> confirm(long timeoutMillis, Map<NodeName, Long> votes) {
+  public CompletableFuture<Long> confirm(Map<NodeName, Long> reported) {
     long term = raft.term();
     boolean isLeaderReady = raft.isLeaderReady();
     // Read after the readiness check: a leader that has not committed in its term may not know
@@ -72,7 +70,7 @@ public final class ReadIndexes {
     }
     Set<NodeName> confirmed = ConcurrentHashMap.newKeySet();
     confirmed.add(raft.self());
-    votes.forEach((voter, itsTerm) -> {
+    reported.forEach((voter, itsTerm) -> {
       if (confirms(itsTerm, term)) {
         confirmed.add(voter);
       }
@@ -82,7 +80,7 @@ public final class ReadIndexes {
       result.complete(commitIndex);
       return result;
     }
-    Map<NodeName, CompletableFuture<Long>> inquiries = raft.askForTerms(timeoutMillis);
+    Map<NodeName, CompletableFuture<Long>> inquiries = raft.askForTerms();
     // Wait for the counting stages rather than for the responses. Dependents of one future run
     // in no fixed order, so the last response could be counted too late.
     List<CompletableFuture<?>> counted = new ArrayList<>();

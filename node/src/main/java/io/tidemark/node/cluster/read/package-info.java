@@ -1,4 +1,4 @@
-/** Linearizable reads: confirming a read index and waiting until it is applied. */
+/** Groups reads and counter requests, confirms a read index, and waits until it is applied. */
 @NullMarked
 package io.tidemark.node.cluster.read;
 

@@ -10,9 +10,11 @@ import io.tidemark.node.config.NodeConfig;
 import io.tidemark.node.config.RecordPlaces;
 import io.tidemark.node.config.identity.NodeFile;
 import io.tidemark.node.config.identity.StartRefusedException;
+import io.tidemark.node.support.schedule.BackgroundRead;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -63,6 +65,13 @@ public final class FormationRecord {
       }
     }
     return Optional.of(faults.isEmpty() ? "it has no home directory" : String.join(", ", faults));
+  }
+
+  /** Like {@link #keep}, but doesn't wait for a disk that hangs. */
+  public Optional<String> keepWithin(Duration waitMax, String clusterId) {
+    Optional<String> late = Optional.of("the disk of that record doesn't respond");
+    return new BackgroundRead<>("the record of the cluster", late, waitMax, () -> keep(clusterId))
+        .get();
   }
 
   private interface Write {
@@ -196,10 +205,15 @@ public final class FormationRecord {
             startOver(Path.of(entry.dataDir()), state));
   }
 
-  /** Names the state directory, because an operator's shell lacks the variables of a service. */
   private static String startOver(Path dataDir, StateDirectory state) {
-    return "To start over on purpose, which repeats IDs, run: tidemark node forget --data-dir %s --state-dir %s"
-        .formatted(quoted(dataDir), quoted(state.path()));
+    return "To start over on purpose, which repeats IDs, run: "
+        + forgetCommand(dataDir, state.path());
+  }
+
+  /** Names the state directory, because an operator's shell lacks the variables of a service. */
+  static String forgetCommand(Path dataDir, Path state) {
+    return "tidemark node forget --data-dir %s --state-dir %s"
+        .formatted(quoted(dataDir), quoted(state));
   }
 
   private static String quoted(Path path) {

@@ -2,11 +2,10 @@ package io.tidemark.node.cluster.start;
 
 import io.tidemark.core.value.NodeName;
 import io.tidemark.node.cluster.exchange.ExchangeClient;
-import io.tidemark.node.cluster.exchange.Inquiry;
 import io.tidemark.node.cluster.exchange.PeerId;
-import io.tidemark.node.cluster.exchange.PeerRpc;
 import io.tidemark.node.cluster.exchange.Probe;
 import io.tidemark.node.cluster.exchange.Probe.ObservedProgress;
+import io.tidemark.node.cluster.exchange.Sighting;
 import io.tidemark.node.cluster.formation.StaleDiskCheck;
 import io.tidemark.node.config.HostPort;
 import io.tidemark.node.config.NodeConfig;
@@ -14,7 +13,7 @@ import io.tidemark.node.config.identity.Identity;
 import io.tidemark.node.config.identity.StartRefusedException;
 import io.tidemark.node.config.identity.StartRefusedException.Kind;
 import java.io.IOException;
-import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -22,7 +21,6 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 
 /**
@@ -40,6 +38,7 @@ public final class MembershipCheck {
   private final long lastIndex;
   private final ObservedProgress own;
   private final SkipAgreement skips;
+  private final OlderDiskGuard disk;
   private final ExchangeClient client;
   private Members latest;
 
@@ -72,7 +71,9 @@ public final class MembershipCheck {
       Identity identity,
       long lastIndex,
       SkipAgreement skips,
+      OlderDiskGuard disk,
       ExchangeClient client) {
+    this.disk = disk;
     this.skips = skips;
     this.config = config;
     this.identity = identity;
@@ -109,13 +110,15 @@ public final class MembershipCheck {
     ofThisCluster(new ProbeRounds(config.name(), strangers, client).probeAll())
         .forEach(this::learn);
     targets.putAll(latest.addresses());
+    // A peer that halts doesn't respond, so this node must know of a dispute before the peer does.
     SortedMap<NodeName, ProbeRounds.ProbeResult> responses =
-        new ProbeRounds(config.name(), targets, client).probeAll();
+        new ProbeRounds(config.name(), targets, client, disk.others(), disk.isDisputed())
+            .probeAll();
     SortedMap<NodeName, Probe.Response> members = ofThisCluster(responses);
     members.forEach(this::learn);
     requireOwnCluster(responses);
     requireMembership();
-    Verdict verdict = evaluate(members);
+    Verdict verdict = evaluate(members, applicants(responses));
     return verdict instanceof Verdict.Passed ? settle(responses) : verdict;
   }
 
@@ -130,15 +133,27 @@ public final class MembershipCheck {
         .orElseGet(Verdict.Passed::new);
   }
 
-  private Verdict evaluate(SortedMap<NodeName, Probe.Response> probes)
+  private Verdict evaluate(SortedMap<NodeName, Probe.Response> probes, Set<NodeName> applicants)
       throws StartRefusedException {
     SortedSet<NodeName> voters = latest.voters();
     SortedMap<NodeName, ObservedProgress> observed = new TreeMap<>();
-    probes.forEach((name, probe) -> {
-      if (voters.contains(name)) {
-        observed.put(name, probe.seen());
+    Map<NodeName, Map<String, Sighting>> sightings = new TreeMap<>();
+    applicants.forEach(emptied -> sightings.put(emptied, Map.of()));
+    for (Map.Entry<NodeName, Probe.Response> entry : probes.entrySet()) {
+      NodeName peer = entry.getKey();
+      if (latest.addresses().containsKey(peer)) {
+        disk.require(peer, entry.getValue());
       }
-    });
+      if (voters.contains(peer)) {
+        observed.put(peer, entry.getValue().seen());
+        sightings.put(peer, entry.getValue().sightings());
+      }
+    }
+    Optional<String> dispute = disk.compare(sightings, voters, latest.addresses().keySet());
+    if (dispute.isPresent()) {
+      // The node waits instead of exiting, because its probes halt the other history's nodes.
+      return new Verdict.Waiting(dispute.get());
+    }
     // A joining node votes once its log has reached its admission.
     boolean votes =
         voters.contains(config.name())
@@ -160,11 +175,20 @@ public final class MembershipCheck {
                   majority - observed.size() - (votes ? 1 : 0),
                   missing));
     }
-    Optional<String> refusal = StaleDiskCheck.refusal(config.name(), own, observed);
-    if (refusal.isPresent()) {
-      throw new StartRefusedException(Kind.CONFLICT, refusal.get());
+    Optional<String> finding = StaleDiskCheck.finding(own, observed);
+    if (finding.isPresent()) {
+      throw disk.refusal(finding.get());
     }
     return new Verdict.Passed();
+  }
+
+  /** Returns the nodes that have given up their directories, and wait to be admitted. */
+  private static Set<NodeName> applicants(SortedMap<NodeName, ProbeRounds.ProbeResult> responses) {
+    return responses.keySet().stream()
+        .filter(name ->
+            responses.get(name) instanceof ProbeRounds.ProbeResult.Responded(Probe.Response probe)
+                && probe.phase() == Probe.Phase.APPLICANT)
+        .collect(Collectors.toSet());
   }
 
   /** Returns the responses from nodes of this cluster that have loaded their observations. */
@@ -221,46 +245,14 @@ public final class MembershipCheck {
    * Returns a joining node's identity with the latest known members. Call after the check passed.
    */
   public Identity joining() {
-    // A term that is learned only after the addition may be later than that of every log.
-    Identity admitted =
-        identity.admissionTerm() > 0 || lastIndex > identity.members().index()
-            ? identity
-            : identity.admittedIn(termOfAdmission());
     return latest.addresses().containsKey(config.name())
-        ? admitted
-        : admitted.withMembers(
+        ? identity
+        : identity.withMembers(
             latest.addresses(),
             identity.members().listeners().contains(config.name())
                 ? withSelf(latest.listeners())
                 : latest.listeners(),
             latest.index());
-  }
-
-  /**
-   * A leader of release 1.3.0 doesn't send its term. Any member that knows the configuration to be
-   * committed is in a term by which it was. Returns 0 if none responds.
-   */
-  private long termOfAdmission() {
-    Inquiry.Request request = new Inquiry.Request(identity.clusterId());
-    List<CompletableFuture<Long>> terms =
-        latest.addresses().entrySet().stream()
-            .map(member ->
-                client
-                    .call(
-                        member.getKey(),
-                        member.getValue(),
-                        PeerRpc.STATUS,
-                        request,
-                        ProbeRounds.PROBE_MILLIS_MAX)
-                    .thenApply(status ->
-                        status.commitIndex() >= identity.members().index() ? status.term() : 0)
-                    .exceptionally(_ -> 0L))
-            .toList();
-    return terms.stream()
-        .mapToLong(CompletableFuture::join)
-        .filter(term -> term > 0)
-        .min()
-        .orElse(0);
   }
 
   private Set<NodeName> withSelf(Set<NodeName> names) {

@@ -7,6 +7,7 @@ import io.tidemark.node.cluster.exchange.ExchangeClient;
 import io.tidemark.node.cluster.exchange.PeerId;
 import io.tidemark.node.cluster.exchange.PeerRpc;
 import io.tidemark.node.cluster.exchange.Probe;
+import io.tidemark.node.cluster.exchange.Sighting;
 import io.tidemark.node.cluster.exchange.WrongPeerException;
 import io.tidemark.node.cluster.formation.PeerObservation;
 import io.tidemark.node.cluster.formation.Stage;
@@ -30,6 +31,8 @@ public final class ProbeRounds {
   private final NodeName self;
   private final SortedMap<NodeName, HostPort> peers;
   private final ExchangeClient client;
+  private final SortedMap<String, Sighting> sightings;
+  private final boolean sendsAll;
 
   /** A peer's response to a probe, or the reason why there is none. */
   public sealed interface ProbeResult {
@@ -42,6 +45,21 @@ public final class ProbeRounds {
   }
 
   public ProbeRounds(NodeName self, SortedMap<NodeName, HostPort> peers, ExchangeClient client) {
+    this(self, peers, client, new TreeMap<>(), false);
+  }
+
+  /**
+   * @param sightings by node name; each peer is sent its own
+   * @param sendsAll whether peers are sent all of them, to compare with theirs
+   */
+  ProbeRounds(
+      NodeName self,
+      SortedMap<NodeName, HostPort> peers,
+      ExchangeClient client,
+      SortedMap<String, Sighting> sightings,
+      boolean sendsAll) {
+    this.sightings = sightings;
+    this.sendsAll = sendsAll;
     this.self = self;
     this.peers = Collections.unmodifiableSortedMap(new TreeMap<>(peers));
     this.client = client;
@@ -82,8 +100,11 @@ public final class ProbeRounds {
   }
 
   private CompletableFuture<ProbeResult> probeOne(NodeName name, HostPort address) {
+    Probe.Request request =
+        new Probe.Request(
+            self.value(), false, null, sightings.get(name.value()), sendsAll ? sightings : null);
     return client
-        .call(name, address, PeerRpc.PROBE, new Probe.Request(self.value()), PROBE_MILLIS_MAX)
+        .call(name, address, PeerRpc.PROBE, request, PROBE_MILLIS_MAX)
         .<ProbeResult>thenApply(ProbeResult.Responded::new)
         .exceptionally(ProbeRounds::failed);
   }

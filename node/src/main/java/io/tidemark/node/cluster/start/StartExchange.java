@@ -16,6 +16,7 @@ import io.tidemark.node.cluster.exchange.Probe;
 import io.tidemark.node.cluster.exchange.ProbeStore;
 import io.tidemark.node.cluster.exchange.Propose;
 import io.tidemark.node.cluster.exchange.ReadIndex;
+import io.tidemark.node.cluster.exchange.Sighting;
 import io.tidemark.node.cluster.exchange.TakeSnapshot;
 import io.tidemark.node.cluster.peer.DrainControl;
 import io.tidemark.node.cluster.peer.MemberChange;
@@ -52,7 +53,8 @@ public final class StartExchange implements PeerExchange {
   private volatile @Nullable RootKey initialRootKey;
   private volatile Probe.Phase whileEmpty = Probe.Phase.STARTING;
 
-  private record Opened(DataDirectory directory, PeerProgressStore progressStore) {}
+  private record Opened(
+      DataDirectory directory, PeerProgressStore progressStore, OlderDiskGuard disk) {}
 
   public StartExchange(NodeConfig config, SelfReport self, MasterKeys masterKeys) {
     this.config = config;
@@ -63,8 +65,8 @@ public final class StartExchange implements PeerExchange {
   /**
    * Starts responding from the directory. Until then, probes only report that the node is starting.
    */
-  public void open(DataDirectory directory, PeerProgressStore progressStore) {
-    opened = new Opened(directory, progressStore);
+  public void open(DataDirectory directory, PeerProgressStore progressStore, OlderDiskGuard disk) {
+    opened = new Opened(directory, progressStore, disk);
   }
 
   /** Offers this node, while it is empty, as a founder of a cluster with the given root key. */
@@ -126,13 +128,16 @@ public final class StartExchange implements PeerExchange {
           identity.clusterId(),
           identity.members().index());
     }
-    return CompletableFuture.completedFuture(
+    Probe.Response response =
         recorded(
             identity,
             now.progressStore().of(new NodeName(request.node())),
             skips,
             masterKeys,
-            /* health= */ null));
+            /* health= */ null,
+            now.disk().others());
+    return CompletableFuture.completedFuture(
+        UnfinishedRemoval.conceal(response, request, now.directory()));
   }
 
   /** Builds a probe response from the node's configuration rather than its identity file. */
@@ -155,7 +160,8 @@ public final class StartExchange implements PeerExchange {
             skips,
             text(initialRootKey),
             MasterKeyCheck.ids(masterKeys),
-            null));
+            null,
+            new TreeMap<>()));
   }
 
   /** Builds a probe response from the identity file. */
@@ -164,7 +170,8 @@ public final class StartExchange implements PeerExchange {
       Probe.ObservedProgress seen,
       Probe.Skips skips,
       MasterKeys masterKeys,
-      @Nullable MemberHealth health) {
+      @Nullable MemberHealth health,
+      SortedMap<String, Sighting> sightings) {
     return new Probe.Response(
         identity.node().value(),
         switch (identity.phase()) {
@@ -181,7 +188,8 @@ public final class StartExchange implements PeerExchange {
         skips,
         text(identity.rootKey()),
         MasterKeyCheck.ids(masterKeys),
-        health);
+        health,
+        sightings);
   }
 
   private static @Nullable String text(@Nullable RootKey rootKey) {

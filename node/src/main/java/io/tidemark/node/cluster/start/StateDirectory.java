@@ -16,7 +16,8 @@ import java.util.UUID;
 import java.util.stream.Stream;
 
 /**
- * A directory that records which data directories belong to a cluster. Nodes may share it.
+ * A directory that records which data directories belong to a cluster, and {@linkplain
+ * ProgressRecord how far each has come}. Nodes may share it.
  *
  * <ol>
  *   <li>A data directory has a file for its configured path, and one for its real path. So neither
@@ -68,7 +69,7 @@ public record StateDirectory(Path path) {
 
   /** Returns what is recorded of all data directories. */
   List<Entry> entries() throws IOException {
-    return files().stream().map(StateDirectory::read).toList();
+    return files(SUFFIX).stream().map(StateDirectory::read).toList();
   }
 
   /**
@@ -79,8 +80,9 @@ public record StateDirectory(Path path) {
   public boolean forget(Path dataDir) throws IOException {
     List<Path> own = filesOf(dataDir);
     boolean found = false;
-    for (Path file : files()) {
-      String recorded = read(file).dataDir();
+    for (Path file : files(SUFFIX, ProgressRecord.SUFFIX)) {
+      String recorded =
+          file.toString().endsWith(SUFFIX) ? read(file).dataDir() : ProgressRecord.dataDirOf(file);
       if (own.contains(file)
           || (!recorded.isEmpty() && realPath(Path.of(recorded)).equals(realPath(dataDir)))) {
         found |= Files.deleteIfExists(file);
@@ -102,7 +104,7 @@ public record StateDirectory(Path path) {
     }
   }
 
-  private void create() throws IOException {
+  void create() throws IOException {
     List<Path> missing = new ArrayList<>();
     for (Path each = path; each != null && !Files.exists(each); each = each.getParent()) {
       missing.add(each);
@@ -113,9 +115,9 @@ public record StateDirectory(Path path) {
     }
   }
 
-  private List<Path> files() throws IOException {
+  private List<Path> files(String... suffixes) throws IOException {
     return DurableFiles.list(path).stream()
-        .filter(file -> file.toString().endsWith(SUFFIX))
+        .filter(file -> Stream.of(suffixes).anyMatch(file.toString()::endsWith))
         .toList();
   }
 

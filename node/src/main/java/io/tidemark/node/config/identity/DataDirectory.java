@@ -212,6 +212,7 @@ public final class DataDirectory implements AutoCloseable {
             NodeFile.RAFT,
             NodeFile.REPLICA,
             NodeFile.PEER_PROGRESS,
+            NodeFile.DISK_HISTORY,
             NodeFile.ADDRESSES,
             NodeFile.IDENTITY)) {
       if (Files.exists(file.in(root))) {

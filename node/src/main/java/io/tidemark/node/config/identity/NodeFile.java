@@ -19,6 +19,7 @@ public enum NodeFile {
   RAFT("raft"),
   REPLICA("replica"),
   PEER_PROGRESS("sightings"),
+  DISK_HISTORY("disk-history"),
   ADDRESSES("addresses"),
   OTHER_CLUSTER("other-cluster"),
   /** Exists while data is being set aside. The next open completes that. */

@@ -1,14 +1,11 @@
 package io.tidemark.node.issue.sequence;
 
-import io.tidemark.core.command.Command;
 import io.tidemark.core.command.Outcome;
 import io.tidemark.core.command.RejectionReason;
-import io.tidemark.core.line.LineCommand;
 import io.tidemark.core.line.LineOutcome;
 import io.tidemark.core.namespace.Kind;
 import io.tidemark.core.namespace.NamespaceRecord;
 import io.tidemark.core.namespace.SequenceRule;
-import io.tidemark.core.value.DocumentDetails;
 import io.tidemark.core.value.IdRange;
 import io.tidemark.core.value.PeriodLabel;
 import io.tidemark.node.issue.period.PeriodCalendar;
@@ -28,7 +25,6 @@ import io.tidemark.node.log.counter.CounterValues;
 import io.tidemark.node.log.counter.OrderedCounters;
 import io.tidemark.node.service.IdText;
 import io.tidemark.node.service.request.Problem;
-import io.tidemark.node.service.request.RequestContext;
 import io.tidemark.node.service.request.Result;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -37,8 +33,9 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Issues a sequence in mode {@code monotonic}. Requests that arrive together share one reservation.
- * It comes from the {@linkplain OrderedCounters leader's memory}, or else from the log.
+ * Issues a {@linkplain BusyCounters busy} sequence in mode {@code monotonic}, or the kind {@code
+ * timestamp}. Requests that arrive together share one reservation. It comes from the {@linkplain
+ * OrderedCounters leader's memory}, or else from the log.
  *
  * <ol>
  *   <li>A request gets values only from a reservation that began after its arrival. Both kinds are
@@ -60,12 +57,11 @@ public final class MonotonicGenerator implements IdGenerator {
   private final SequencePrinter printer;
   private final Replenishment replenishment;
   private final MonotonicRequests requests;
+  private final MonotonicLine line;
+
   private volatile boolean dropped;
   private volatile boolean stale;
   private volatile long askLeaderFromNanos;
-
-  /** Whether the leader may hold values. That never ends, because levels only rise. */
-  private volatile boolean covered;
 
   /** The last line known to be exhausted. An exhausted line stays exhausted. */
   private volatile @Nullable PeriodLabel usedUp;
@@ -79,9 +75,37 @@ public final class MonotonicGenerator implements IdGenerator {
       NamespaceRecord namespace,
       SequenceRule rule,
       PeriodCalendar calendar,
-      IssuingContext context) {
+      IssuingContext context,
+      BusyCounters busy) {
+    this(
+        namespace,
+        rule,
+        calendar,
+        context,
+        new MonotonicLine.OfSequence(namespace, OrderedCounters.cover(rule), context, busy));
+  }
+
+  /** Creates a generator of timestamps, which are assigned and printed like plain numbers. */
+  public static MonotonicGenerator ofTimestamps(NamespaceRecord namespace, IssuingContext context) {
+    SequenceRule plain = SequenceRule.DEFAULT;
+    return new MonotonicGenerator(
+        namespace,
+        plain,
+        PeriodCalendar.of(plain).orElseThrow(),
+        context,
+        new MonotonicLine.OfTimestamps(namespace, context));
+  }
+
+  private MonotonicGenerator(
+      NamespaceRecord namespace,
+      SequenceRule rule,
+      PeriodCalendar calendar,
+      IssuingContext context,
+      MonotonicLine line) {
+    this.line = line;
     this.namespace = namespace;
     this.rule = rule.bounded();
+
     this.calendar = calendar;
     this.context = context;
     this.printer =
@@ -92,12 +116,12 @@ public final class MonotonicGenerator implements IdGenerator {
     this.askLeaderFromNanos = context.ticker().nanos();
     this.requests = new MonotonicRequests(namespace.name(), this.rule);
     this.replenishment =
-        new Replenishment(Kind.SEQUENCE, context, this::reserve, this::completeJoined);
+        new Replenishment(line.kind(), context, this::reserve, this::completeJoined);
   }
 
   @Override
   public Kind kind() {
-    return Kind.SEQUENCE;
+    return line.kind();
   }
 
   /** Returns null, because this mode never holds values. */
@@ -111,6 +135,7 @@ public final class MonotonicGenerator implements IdGenerator {
     if (isUsedUp()) {
       return Result.failure(ReservationResult.exhausted(namespace.name(), rule, 0, count));
     }
+    line.requested();
     PendingRequest request = new PendingRequest(count);
     requests.add(request);
     Result<List<String>> result = replenishment.await(() -> resultOf(request), deadlineNanos);
@@ -127,6 +152,7 @@ public final class MonotonicGenerator implements IdGenerator {
     if (dropped || isUsedUp()) {
       return null;
     }
+    line.requested();
     AsyncRequest request = new AsyncRequest(count, context.ticker().nanos());
     requests.add(request);
     if (!replenishment.recheckIfInFlight()) {
@@ -182,7 +208,7 @@ public final class MonotonicGenerator implements IdGenerator {
       case null -> dropped ? Result.failure(ReservationResult.dropped()) : null;
       case Result.Failure<Assigned>(Problem problem) -> Result.failure(problem);
       case Result.Success<Assigned>(Assigned dealt) -> {
-        context.metrics().issued(Kind.SEQUENCE, dealt.count());
+        context.metrics().issued(line.kind(), dealt.count());
         IdText text = new IdText();
         dealt.print(printer, text);
         yield Result.of(text.ids());
@@ -215,8 +241,8 @@ public final class MonotonicGenerator implements IdGenerator {
     if (!(requests.resultOf(joined) instanceof Result.Success<Assigned>(Assigned dealt))) {
       joined.ids.complete(null);
     } else if (joined.ids.complete(text -> dealt.print(printer, text))) {
-      context.metrics().issued(Kind.SEQUENCE, dealt.count());
-      context.metrics().waited(Kind.SEQUENCE, context.ticker().nanos() - joined.begunNanos);
+      context.metrics().issued(line.kind(), dealt.count());
+      context.metrics().waited(line.kind(), context.ticker().nanos() - joined.begunNanos);
     }
   }
 
@@ -226,12 +252,10 @@ public final class MonotonicGenerator implements IdGenerator {
       return null;
     }
     PeriodSpan span = present();
-    if (!asksLeader()) {
+    Take take = context.ticker().nanos() - askLeaderFromNanos >= 0 ? line.take(span, group) : null;
+    if (take == null) {
       return propose(span, group);
     }
-    Take take =
-        new Take(
-            namespace.key(), span.label(), namespace.generation(), span.proposed(), group.count());
     return context
         .counters()
         .submit(take)
@@ -246,28 +270,8 @@ public final class MonotonicGenerator implements IdGenerator {
         });
   }
 
-  private boolean asksLeader() {
-    if (!covered) {
-      covered = OrderedCounters.cover(rule, context.applied().featureLevel());
-    }
-    return covered && context.ticker().nanos() - askLeaderFromNanos >= 0;
-  }
-
   private CompletableFuture<ReservationResult> propose(PeriodSpan span, Group group) {
-    Command command =
-        new LineCommand.ReserveRange(
-            namespace.name(),
-            namespace.generation(),
-            span.label(),
-            group.fewest(),
-            group.count(),
-            span.proposed(),
-            /* late= */ false,
-            DocumentDetails.NONE);
-    return context
-        .proposer()
-        .propose(command, RequestContext.ofNode(namespace.tenant()))
-        .thenApply(proposal -> conclude(proposal, span, group));
+    return line.propose(span, group).thenApply(proposal -> conclude(proposal, span, group));
   }
 
   private ReservationResult assign(

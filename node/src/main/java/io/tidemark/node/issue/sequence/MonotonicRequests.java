@@ -9,6 +9,7 @@ import io.tidemark.node.issue.support.ReservationResult;
 import io.tidemark.node.issue.support.SequencePrinter;
 import io.tidemark.node.log.counter.CounterRequest;
 import io.tidemark.node.service.IdText;
+import io.tidemark.node.service.request.BargingLock;
 import io.tidemark.node.service.request.Problem;
 import io.tidemark.node.service.request.Result;
 import java.util.ArrayList;
@@ -33,6 +34,7 @@ final class MonotonicRequests {
 
   private final NamespaceName namespace;
   private final SequenceRule rule;
+  private final BargingLock lock = new BargingLock();
   private final LinkedHashSet<PendingRequest> arrived = new LinkedHashSet<>();
   private final List<AsyncRequest> settled = new ArrayList<>();
 
@@ -89,80 +91,98 @@ final class MonotonicRequests {
    */
   record Group(List<PendingRequest> requests, long count, long fewest) {}
 
-  synchronized void add(PendingRequest request) {
-    arrived.add(request);
+  void add(PendingRequest request) {
+    try (var _ = lock.hold()) {
+      arrived.add(request);
+    }
   }
 
   /** Returns how many requests wait for the next reservation. */
-  synchronized int waiting() {
-    return arrived.size();
+  int waiting() {
+    try (var _ = lock.hold()) {
+      return arrived.size();
+    }
   }
 
   /** Returns the result of a request, or null if it has none yet. */
-  synchronized @Nullable Result<Assigned> resultOf(PendingRequest request) {
-    if (request.problem != null) {
-      return Result.failure(request.problem);
+  @Nullable Result<Assigned> resultOf(PendingRequest request) {
+    try (var _ = lock.hold()) {
+      if (request.problem != null) {
+        return Result.failure(request.problem);
+      }
+      return request.dealt == null ? null : Result.of(request.dealt);
     }
-    return request.dealt == null ? null : Result.of(request.dealt);
   }
 
   /** Cancels a request. */
-  synchronized void giveUp(PendingRequest request) {
-    request.givenUp = true;
-    arrived.remove(request);
+  void giveUp(PendingRequest request) {
+    try (var _ = lock.hold()) {
+      request.givenUp = true;
+      arrived.remove(request);
+    }
   }
 
   /** Removes a queued request; returns false if it is already part of a reservation. */
-  synchronized boolean withdraw(PendingRequest request) {
-    return arrived.remove(request);
+  boolean withdraw(PendingRequest request) {
+    try (var _ = lock.hold()) {
+      return arrived.remove(request);
+    }
   }
 
   /** Dequeues the oldest requests that fit into one reservation; returns null if there are none. */
-  synchronized @Nullable Group takeGroup() {
-    arrived.removeIf(PendingRequest::isGivenUp);
-    List<PendingRequest> group = new ArrayList<>();
-    long count = 0;
-    long fewest = Long.MAX_VALUE;
-    while (!arrived.isEmpty()) {
-      PendingRequest request = arrived.getFirst();
-      if (!group.isEmpty() && count + request.count > CounterRequest.Take.COUNT_MAX) {
-        break;
+  @Nullable Group takeGroup() {
+    try (var _ = lock.hold()) {
+      arrived.removeIf(PendingRequest::isGivenUp);
+      List<PendingRequest> group = new ArrayList<>();
+      long count = 0;
+      long fewest = Long.MAX_VALUE;
+      while (!arrived.isEmpty()) {
+        PendingRequest request = arrived.getFirst();
+        if (!group.isEmpty() && count + request.count > CounterRequest.Take.COUNT_MAX) {
+          break;
+        }
+        group.add(arrived.removeFirst());
+        count += request.count;
+        fewest = Math.min(fewest, request.count);
       }
-      group.add(arrived.removeFirst());
-      count += request.count;
-      fewest = Math.min(fewest, request.count);
+      return group.isEmpty() ? null : new Group(group, count, fewest);
     }
-    return group.isEmpty() ? null : new Group(group, count, fewest);
   }
 
   /** Distributes a reserved range among the requests of its group. */
-  synchronized void assign(Group group, PeriodSpan span, IdRange range) {
-    settle(group);
-    long offset = 0;
-    for (PendingRequest request : group.requests()) {
-      long left = range.count() - offset;
-      if (request.isGivenUp()) {
-        continue;
-      }
-      if (left < request.count) {
-        request.problem = ReservationResult.exhausted(namespace, rule, left, request.count);
-      } else {
-        request.dealt = new Assigned(span, range, offset, request.count);
-        offset += request.count;
+  void assign(Group group, PeriodSpan span, IdRange range) {
+    try (var _ = lock.hold()) {
+      settle(group);
+      long offset = 0;
+      for (PendingRequest request : group.requests()) {
+        long left = range.count() - offset;
+        if (request.isGivenUp()) {
+          continue;
+        }
+        if (left < request.count) {
+          request.problem = ReservationResult.exhausted(namespace, rule, left, request.count);
+        } else {
+          request.dealt = new Assigned(span, range, offset, request.count);
+          offset += request.count;
+        }
       }
     }
   }
 
-  synchronized void deny(Group group, Problem problem) {
-    settle(group);
-    group.requests().forEach(request -> request.problem = problem);
+  void deny(Group group, Problem problem) {
+    try (var _ = lock.hold()) {
+      settle(group);
+      group.requests().forEach(request -> request.problem = problem);
+    }
   }
 
   /** Returns a group that got nothing to the front of the queue. */
-  synchronized void putBack(Group group) {
-    for (PendingRequest request : group.requests().reversed()) {
-      if (!request.isGivenUp()) {
-        arrived.addFirst(request);
+  void putBack(Group group) {
+    try (var _ = lock.hold()) {
+      for (PendingRequest request : group.requests().reversed()) {
+        if (!request.isGivenUp()) {
+          arrived.addFirst(request);
+        }
       }
     }
   }
@@ -172,13 +192,15 @@ final class MonotonicRequests {
    *
    * @param nothingInFlight whether no reservation is in flight; if so, the queued ones are included
    */
-  synchronized List<AsyncRequest> takeSettled(BooleanSupplier nothingInFlight) {
-    List<AsyncRequest> taken = new ArrayList<>(settled);
-    settled.clear();
-    if (nothingInFlight.getAsBoolean()) {
-      arrived.removeIf(request -> request instanceof AsyncRequest joined && taken.add(joined));
+  List<AsyncRequest> takeSettled(BooleanSupplier nothingInFlight) {
+    try (var _ = lock.hold()) {
+      List<AsyncRequest> taken = new ArrayList<>(settled);
+      settled.clear();
+      if (nothingInFlight.getAsBoolean()) {
+        arrived.removeIf(request -> request instanceof AsyncRequest joined && taken.add(joined));
+      }
+      return taken;
     }
-    return taken;
   }
 
   private void settle(Group group) {

@@ -2,7 +2,7 @@ package io.tidemark.node.issue.support;
 
 import io.tidemark.core.fault.Fault;
 import io.tidemark.core.namespace.Kind;
-import io.tidemark.node.config.Limit;
+import io.tidemark.node.service.request.BargingLock;
 import io.tidemark.node.service.request.Problem;
 import io.tidemark.node.service.request.Result;
 import java.util.concurrent.CompletableFuture;
@@ -41,7 +41,7 @@ public final class Replenishment {
   private final IssuingContext context;
   private final Supplier<@Nullable CompletableFuture<ReservationResult>> reservation;
   private final Runnable afterwards;
-  private final ReentrantLock lock = new ReentrantLock();
+  private final ReentrantLock lock = new BargingLock();
   private final Condition returned;
   private volatile boolean inFlight;
   private volatile boolean recheck;
@@ -243,21 +243,9 @@ public final class Replenishment {
       if (refusal != null && cached) {
         return refusal;
       }
-      if (context.leaderTracker().isLost()) {
-        return Problem.unavailable(
-            Problem.Code.NO_QUORUM,
-            "this node has used up what it held, and sees no leader to reserve more; it needs a"
-                + " majority of the members");
-      }
-      if (deadlineNanos - context.ticker().nanos() <= 0) {
-        return failure != null
-            ? failure
-            : Problem.unavailable(
-                Problem.Code.RANGE_EXHAUSTED,
-                "this node has used up what it held, and no more came within %d ms"
-                    .formatted(context.limits().get(Limit.REQUEST_MILLIS_MAX)));
-      }
-      return null;
+      return context.leaderTracker().isLost() || deadlineNanos - context.ticker().nanos() <= 0
+          ? ReservationResult.gaveUp(context, failure)
+          : null;
     } finally {
       lock.unlock();
     }

@@ -4,11 +4,13 @@ import io.tidemark.core.command.Outcome;
 import io.tidemark.core.command.RejectionReason;
 import io.tidemark.core.namespace.SequenceRule;
 import io.tidemark.core.value.NamespaceName;
+import io.tidemark.node.config.Limit;
 import io.tidemark.node.issue.period.PeriodClock;
-import io.tidemark.node.log.ArchiveOutage;
 import io.tidemark.node.log.Proposal;
+import io.tidemark.node.log.Undecided;
 import io.tidemark.node.service.request.Problem;
 import java.time.Instant;
+import org.jspecify.annotations.Nullable;
 
 /** The result of a reservation. */
 public sealed interface ReservationResult {
@@ -29,9 +31,9 @@ public sealed interface ReservationResult {
       case Proposal.Decided decided ->
           throw new IllegalStateException("not an outcome of a reservation: " + decided.outcome());
       case Proposal.Refused(String detail) ->
-          new Failed(Problem.unavailable(ArchiveOutage.codeOf(detail), detail));
+          new Failed(Problem.unavailable(Undecided.codeOf(detail), detail));
       case Proposal.Unknown(String detail) ->
-          new Failed(Problem.unavailable(ArchiveOutage.codeOf(detail), detail));
+          new Failed(Problem.unavailable(Undecided.codeOf(detail), detail));
     };
   }
 
@@ -57,6 +59,26 @@ public sealed interface ReservationResult {
       return true;
     }
     return false;
+  }
+
+  /**
+   * Returns the problem for a request that has lost its leader or passed its deadline.
+   *
+   * @param failure why its last reservation failed; null if none has
+   */
+  static Problem gaveUp(IssuingContext context, @Nullable Problem failure) {
+    if (context.leaderTracker().isLost()) {
+      return Problem.unavailable(
+          Problem.Code.NO_QUORUM,
+          "this node has used up what it held, and sees no leader to reserve more; it needs a"
+              + " majority of the members");
+    }
+    return failure != null
+        ? failure
+        : Problem.unavailable(
+            Problem.Code.RANGE_EXHAUSTED,
+            "this node has used up what it held, and no more came within %d ms"
+                .formatted(context.limits().get(Limit.REQUEST_MILLIS_MAX)));
   }
 
   /** Returns the problem for a generator that was dropped; its namespace may have a new one. */

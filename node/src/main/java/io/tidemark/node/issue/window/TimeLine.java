@@ -171,6 +171,12 @@ public final class TimeLine extends WindowLine {
     return null;
   }
 
+  /** Then the leap was not this process's alone, and its IDs with random bits needn't stop. */
+  @Override
+  void timeHeld() {
+    reclaim();
+  }
+
   @Override
   void ended(long endMillis) {
     grantedEndMillis = endMillis;

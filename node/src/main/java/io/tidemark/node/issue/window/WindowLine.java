@@ -62,6 +62,7 @@ public abstract class WindowLine {
   private final long aheadMillis;
   private volatile @Nullable WindowHolding holding;
   private volatile @Nullable WindowHolding usedUp;
+  private volatile @Nullable WindowHolding abandoned;
   private volatile boolean dropped;
   private volatile boolean used;
   private boolean kept; // Only keepReady accesses this field and the next.
@@ -160,6 +161,25 @@ public abstract class WindowLine {
     WindowHolding held = holding;
     return held == null ? 0 : Math.max(0, held.window().endMillis() - clockMillis());
   }
+
+  /** Gives up the rest of the window. The next one starts at its end, or later. */
+  public final void abandon() {
+    WindowHolding held = holding;
+    if (held != null) {
+      abandoned = held;
+      holding = null;
+    }
+  }
+
+  /** Takes back the window that was abandoned, unless a later one has been granted. */
+  final void reclaim() {
+    if (abandoned != null && !dropped) {
+      holding = abandoned;
+    }
+  }
+
+  /** Called when the cluster refuses a window because a majority's clocks have jumped. */
+  void timeHeld() {}
 
   /** Drops the window permanently; a reservation that returns later has no effect. */
   void drop() {
@@ -291,6 +311,7 @@ public abstract class WindowLine {
     context.periodClock().observe(proposal.replicatedTimeMillis());
     if (ReservationResult.isRefusedFor(RejectionReason.TIME_HELD, proposal)) {
       context.periodClock().timeHeld();
+      timeHeld();
     }
     Outcome outcome = proposal.outcome();
     if (repeated && staysUndecided(extension, outcome)) {
@@ -358,6 +379,7 @@ public abstract class WindowLine {
 
   /** Makes a committed window usable, merging it with an adjacent window of the same owner. */
   final void publish(int worker, TimeWindow window, long expiryNanos) {
+    abandoned = null;
     WindowHolding before = holding;
     boolean adjoins =
         before != null

@@ -9,6 +9,7 @@ import io.tidemark.core.command.Entry;
 import io.tidemark.core.command.Envelope;
 import io.tidemark.core.command.Outcome;
 import io.tidemark.core.command.Reply;
+import io.tidemark.core.document.IdempotentOutcome;
 import io.tidemark.core.state.ClusterRecord;
 import io.tidemark.core.value.LogPosition;
 import io.tidemark.core.value.NamespaceKey;
@@ -68,6 +69,7 @@ public final class ChangeFeed implements AppliedListener {
         // Only a tenant without keys can be deleted.
         case AccessOutcome.TenantDeleted deleted ->
             new AccessChanges(Set.of(deleted.tenant()), Set.of());
+        case IdempotentOutcome.Executed executed -> of(command, executed.stored().outcome());
         case TokenOutcome _ -> new AccessChanges(Set.of(), Set.of());
         default -> null;
       };

@@ -4,6 +4,7 @@ import io.tidemark.core.access.AccessOutcome;
 import io.tidemark.core.command.Envelope;
 import io.tidemark.core.command.Outcome;
 import io.tidemark.core.document.IdempotentOutcome;
+import io.tidemark.core.line.LineCommand;
 import io.tidemark.core.line.LineOutcome;
 import io.tidemark.core.namespace.NamespaceOutcome;
 import io.tidemark.core.namespace.NamespaceRecord;
@@ -26,7 +27,12 @@ public sealed interface StateChange {
   static @Nullable StateChange of(Envelope envelope, Outcome outcome) {
     return switch (outcome) {
       case NamespaceOutcome.NamespacePut(NamespaceRecord namespace, boolean _) ->
-          new Rule(namespace.key(), namespace.generation());
+          namespace.cosmeticChanges() > 0
+              ? null
+              : new Rule(namespace.key(), namespace.generation());
+      case LineOutcome.RangeReserved first
+          when envelope.command() instanceof LineCommand.CreateCounter c ->
+          new Rule(new NamespaceKey(envelope.tenant(), c.put().namespace()), first.generation());
       case NamespaceOutcome.NamespaceDeleted(NamespaceRecord tombstone) ->
           new Rule(tombstone.key(), tombstone.generation());
       case LineOutcome.HighWaterMarkRaised _ -> raised(envelope);
@@ -34,6 +40,9 @@ public sealed interface StateChange {
           when !executed.replayed()
               && executed.stored().outcome() instanceof LineOutcome.HighWaterMarkRaised ->
           raised(envelope);
+      case IdempotentOutcome.Executed executed
+          when !executed.replayed() && executed.stored().outcome() instanceof AccessOutcome ->
+          new Access();
       case AccessOutcome changed when changed.affectsAuthorization() -> new Access();
       default -> null;
     };

@@ -1,37 +1,43 @@
 package io.tidemark.node.log.counter;
 
 import io.tidemark.clock.Ticker;
+import io.tidemark.core.line.LineCommand;
 import io.tidemark.core.line.LineCommand.ReserveRange;
 import io.tidemark.core.line.LineOutcome.RangeReserved;
 import io.tidemark.core.namespace.NamespaceRecord;
 import io.tidemark.core.namespace.SequenceRule;
-import io.tidemark.core.value.DocumentDetails;
+import io.tidemark.core.state.View;
 import io.tidemark.core.value.IdRange;
 import io.tidemark.core.value.NamespaceKey;
 import io.tidemark.core.value.PeriodLabel;
+import io.tidemark.layout.TimestampLayout;
 import io.tidemark.node.log.Proposal;
 import io.tidemark.node.log.StateReader;
 import io.tidemark.node.log.counter.CounterRequest.Read;
 import io.tidemark.node.log.counter.CounterRequest.Release;
+import io.tidemark.node.log.counter.CounterRequest.Skip;
 import io.tidemark.node.log.counter.CounterRequest.Take;
+import io.tidemark.node.service.request.BargingLock;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The range that the leader holds of one line in one term, and the queue of its requests.
  *
  * <ol>
  *   <li>Only the reply to a committed reservation adds values, and each leaves once, in order.
- *   <li>A request uses the range only after a {@link LineState} that was read after its arrival has
- *       allowed that, or after a reservation that was proposed after its arrival.
+ *   <li>A request uses the range only after a {@link LineState} that was current after its arrival
+ *       has allowed that, or after a reservation that was proposed after its arrival.
  *   <li>While a reservation is in flight, all requests wait. So a read never reports a mark that
  *       later values are below.
- *   <li>Values that were dropped never return.
+ *   <li>Values that were dropped or skipped never return.
  * </ol>
  *
  * <p>Thread-safe. Responses and proposals leave after the lock is released.
@@ -41,25 +47,21 @@ final class LeaderCounter {
   /** Each node has one request for values in flight; the rest are reads. */
   private static final int QUEUED_MAX = 1_024;
 
-  private static final IdRange UNKNOWN = new IdRange(0, 0, 1);
+  /** How far timestamps are reserved ahead of the clock, and so their lead after a failover. */
+  private static final long TIMESTAMPS_AHEAD_MILLIS = 1_000;
 
   private final NamespaceKey namespace;
   private final PeriodLabel label;
   private final StateReader state;
   private final BooleanSupplier inTerm;
-  private final Function<ReserveRange, CompletableFuture<Proposal>> proposer;
+  private final Function<LineCommand, CompletableFuture<Proposal>> proposer;
   private final Ticker ticker;
+
+  private final BargingLock lock = new BargingLock();
   private final ReserveAhead ahead;
+  private final HeldValues held = new HeldValues();
   private final ArrayDeque<CounterCall> queue = new ArrayDeque<>(2);
-
-  /** From the next value to the last known mark. */
-  private IdRange held = UNKNOWN;
-
-  /** The last range that a raise has released. Reads report it until the mark moves. */
-  private IdRange released = UNKNOWN;
-
-  private long heldNumber;
-  private long heldGeneration;
+  private @Nullable LineState lastRead;
   private boolean reserving;
   private boolean retired;
 
@@ -68,21 +70,20 @@ final class LeaderCounter {
       PeriodLabel label,
       StateReader state,
       BooleanSupplier inTerm,
-      Function<ReserveRange, CompletableFuture<Proposal>> proposer,
-      Ticker ticker,
-      long termBegunNanos) {
+      Function<LineCommand, CompletableFuture<Proposal>> proposer,
+      Ticker ticker) {
     this.namespace = namespace;
     this.label = label;
     this.state = state;
     this.inTerm = inTerm;
     this.proposer = proposer;
     this.ticker = ticker;
-    this.ahead = new ReserveAhead(termBegunNanos, ticker.nanos());
+    this.ahead = new ReserveAhead(ticker.nanos());
   }
 
   void submit(CounterCall call) {
     List<Runnable> afterwards = new ArrayList<>(1);
-    synchronized (this) {
+    try (var _ = lock.hold()) {
       if (retired || queue.size() >= QUEUED_MAX) {
         afterwards.add(call::decline);
       } else {
@@ -99,13 +100,15 @@ final class LeaderCounter {
   /**
    * Stops serving for good if the line is idle, and returns whether it did.
    *
-   * @param crowded whether it should even if that skips values, or forgets that the mark has moved
+   * @param crowded whether it should even if that skips values, or forgets how the last one left
    */
-  synchronized boolean retireIfIdle(boolean crowded) {
-    long now = ticker.nanos();
-    retired |=
-        !reserving && ahead.isIdle(now) && (crowded || (held.count() == 0 && !ahead.isExact(now)));
-    return retired;
+  boolean retireIfIdle(boolean crowded) {
+    try (var _ = lock.hold()) {
+      boolean shown = lastRead != null && lastRead.showsRanges() && !lastRead.hidesRange();
+      retired |=
+          !reserving && ahead.isIdle(ticker.nanos()) && (crowded || (held.count() == 0 && !shown));
+      return retired;
+    }
   }
 
   /** Serves the queue as far as the range reaches, and reserves for the rest. */
@@ -113,124 +116,164 @@ final class LeaderCounter {
     if (reserving || queue.isEmpty()) {
       return;
     }
-    LineState line = state.read(view -> LineState.read(view, namespace, label));
+    LineState line = state.read(this::currentState);
     if (!inTerm.getAsBoolean()) {
       // The mark may be the end of a later leader's range, which a read must not report.
-      while (!queue.isEmpty()) {
-        afterwards.add(queue.remove()::decline);
-      }
+      decline(queue.size(), afterwards);
       return;
     }
-    NamespaceRecord open = line.open();
     observeMark(line.mark());
-    if (open == null || open.number() != heldNumber || open.generation() != heldGeneration) {
-      drop();
-    }
-    queue.removeIf(call ->
-        call.request() instanceof Take take
-            && !line.isOpenAt(take.generation())
-            && afterwards.add(call::decline));
+    held.dropUnlessAllowedBy(line);
+    declineClosed(line, afterwards);
     serve(queue.size(), line.replicatedMillis(), afterwards);
+    NamespaceRecord open = line.open();
     if (open != null && !queue.isEmpty()) {
-      reserve(open, afterwards);
+      reserve(open, line.showsRanges(), afterwards);
     }
   }
 
-  /** Drops the range unless it ends at the mark. */
+  private LineState currentState(View view) {
+    if (lastRead == null || lastRead.index() != view.cluster().applied().index()) {
+      lastRead = LineState.read(view, namespace, label);
+    }
+    return lastRead;
+  }
+
   private void observeMark(long mark) {
-    if (mark != held.end()) {
-      if (held.end() != UNKNOWN.end()) {
-        ahead.markMoved(ticker.nanos());
-      }
-      held = new IdRange(mark, mark, held.step());
+    if (held.observeMark(mark)) {
+      ahead.markMoved(ticker.nanos());
     }
   }
 
-  private void drop() {
-    held = new IdRange(held.end(), held.end(), held.step());
+  private void decline(int requests, List<Runnable> afterwards) {
+    for (int i = 0; i < requests; i++) {
+      afterwards.add(queue.remove()::decline);
+    }
+  }
+
+  private void declineClosed(LineState line, List<Runnable> afterwards) {
+    for (Iterator<CounterCall> calls = queue.iterator(); calls.hasNext(); ) {
+      CounterCall call = calls.next();
+      if (call.request() instanceof Take take && !line.isOpenTo(take)) {
+        calls.remove();
+        afterwards.add(call::decline);
+      }
+    }
   }
 
   /** Serves up to this many requests, and stops at one that the range is too short for. */
   private void serve(int requests, long replicatedMillis, List<Runnable> afterwards) {
     for (int i = 0; i < requests; i++) {
-      CounterCall call = queue.element();
-      IdRange range = held;
-      switch (call.request()) {
-        case Take take -> {
-          if (take.count() > held.count()) {
-            return;
-          }
-          range = new IdRange(held.first(), held.valueAt(take.count()), held.step());
-          held = new IdRange(range.end(), held.end(), held.step());
+      if (queue.element().request() instanceof Take take) {
+        if (take.isStamped()) {
+          held.catchUpWith(take.stamp());
         }
-        case Release release -> {
-          if (held.first() < release.limit()) {
-            released = held.count() > 0 ? held : released;
-            drop();
-            ahead.markMoved(ticker.nanos());
-          }
+        if (take.count() > held.count()) {
+          return;
         }
-        case Read _ -> range = released.end() == held.end() ? released : held;
       }
-      queue.remove();
-      CounterValues values = new CounterValues(range, replicatedMillis);
+      CounterCall call = queue.remove();
+      IdRange range =
+          switch (call.request()) {
+            case Take take -> held.take(take.count());
+            case Read _ -> held.unissued();
+            case Skip skip -> held.skipTo(skip.to());
+            case Release release -> release(release.limit());
+          };
+      CounterValues values = new CounterValues(range, replicatedMillis, held.mayFollowRaise());
       afterwards.add(() -> call.serve(values));
     }
   }
 
-  private void reserve(NamespaceRecord open, List<Runnable> afterwards) {
+  private IdRange release(long limit) {
+    IdRange range = held.release(limit);
+    if (range.first() < limit) {
+      ahead.markMoved(ticker.nanos());
+    }
+    return range;
+  }
+
+  private void reserve(NamespaceRecord open, boolean showsRanges, List<Runnable> afterwards) {
     long now = ticker.nanos();
-    if (ahead.isExact(now)) {
-      drop(); // Another move could keep the new range from extending it, again and again.
+    boolean stamped = LineState.isOfTimestamps(open);
+    if (stamped || ahead.hasJustMoved(now)) {
+      held.drop(); // Another move, or the time, could keep the new range from extending it.
     }
     int requests = 0;
     long missing = -held.count();
+    boolean busy = false;
+    long stamp = Take.NO_STAMP;
     for (CounterCall call : queue) {
-      missing += call.request() instanceof Take take ? take.count() : 0;
+      if (call.request() instanceof Take take) {
+        missing += take.count();
+        busy |= take.busy();
+        stamp = Math.max(stamp, take.stamp());
+      }
       requests++;
       if (missing > SequenceRule.RANGE_SIZE_MAX - Take.COUNT_MAX) {
         break;
       }
     }
-    long left = state.read(view -> LineState.valuesLeft(view, open, held.end()));
-    long sizeMax = Objects.requireNonNull(open.rule().sequence()).rangeSize().max();
-    ReserveRange command =
-        new ReserveRange(
-            namespace.name(),
-            open.generation(),
-            label,
-            missing,
-            Math.max(missing, Math.min(missing + ahead.count(left - missing, now), sizeMax)),
-            ((Take) queue.element().request()).period(),
-            /* late= */ false,
-            DocumentDetails.NONE);
+    LineCommand command =
+        stamped
+            ? timestamps(open, missing, stamp, now)
+            : range(open, missing, busy ? withReserve(open, missing, now) : missing, showsRanges);
     int covered = requests;
     reserving = true;
     afterwards.add(() -> {
-      var _ = proposer.apply(command).thenAccept(proposal -> conclude(proposal, covered));
+      var _ = proposer.apply(command).thenAccept(proposal -> conclude(proposal, covered, stamped));
     });
+  }
+
+  private LineCommand range(NamespaceRecord open, long missing, long wanted, boolean showsRanges) {
+    return new ReserveRange(
+        namespace.name(),
+        open.generation(),
+        label,
+        missing,
+        wanted,
+        ((Take) queue.element().request()).period(),
+        showsRanges && wanted > missing ? LineCommand.Route.LEADER : LineCommand.Route.ANY);
+  }
+
+  /**
+   * The end follows the clock and not the mark, so that dropped ranges don't add up to a lead. The
+   * demand matters only while the line is beyond that end, as after a restore.
+   */
+  private LineCommand timestamps(NamespaceRecord open, long missing, long stamp, long nowNanos) {
+    return new LineCommand.ReserveTimestamps(
+        namespace.name(),
+        open.generation(),
+        stamp,
+        Math.min(missing + ahead.count(Long.MAX_VALUE, nowNanos), SequenceRule.RANGE_SIZE_MAX),
+        TimestampLayout.millis(stamp) + TIMESTAMPS_AHEAD_MILLIS);
+  }
+
+  private long withReserve(NamespaceRecord open, long missing, long nowNanos) {
+    long left = state.read(view -> LineState.valuesLeft(view, open, held.end()));
+    long sizeMax = Objects.requireNonNull(open.rule().sequence()).rangeSize().max();
+    return Math.max(missing, Math.min(missing + ahead.count(left - missing, nowNanos), sizeMax));
   }
 
   /**
    * @param covered how many requests at the head of the queue it was proposed for
+   * @param stamped whether the range may begin above the mark although nothing has moved that
    */
-  private void conclude(Proposal proposal, int covered) {
+  private void conclude(Proposal proposal, int covered, boolean stamped) {
     List<Runnable> afterwards = new ArrayList<>();
-    synchronized (this) {
+    try (var _ = lock.hold()) {
       reserving = false;
-      if (proposal instanceof Proposal.Decided(_, RangeReserved reserved, long replicatedMillis)) {
-        IdRange range = reserved.range();
-        observeMark(range.first());
-        held = new IdRange(held.first(), range.end(), range.step());
-        heldNumber = reserved.namespaceNumber();
-        heldGeneration = reserved.generation();
+      if (proposal instanceof Proposal.Decided(_, RangeReserved reserved, long replicatedMillis)
+          && inTerm.getAsBoolean()) {
+        if (held.observeMark(reserved.range().first()) && !stamped) {
+          ahead.markMoved(ticker.nanos());
+        }
+        held.extend(reserved);
         serve(covered, replicatedMillis, afterwards);
       } else {
         // The nodes propose for themselves now, and learn the reason from the log.
-        held = UNKNOWN;
-        for (int i = 0; i < covered; i++) {
-          afterwards.add(queue.remove()::decline);
-        }
+        held.forget();
+        decline(covered, afterwards);
       }
       advance(afterwards);
     }

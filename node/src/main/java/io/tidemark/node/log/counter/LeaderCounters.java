@@ -26,14 +26,14 @@ public final class LeaderCounters {
   private final StateReader state;
   private final LongSupplier ownTerm;
   private final Ticker ticker;
-  private final AtomicReference<Term> current = new AtomicReference<>(new Term(-1, 0));
+  private final AtomicReference<Term> current = new AtomicReference<>(new Term(-1));
   private volatile @Nullable Proposer proposer;
 
   private record Line(NamespaceKey namespace, PeriodLabel label) {}
 
-  private record Term(long number, long begunNanos, ConcurrentHashMap<Line, LeaderCounter> lines) {
-    Term(long number, long begunNanos) {
-      this(number, begunNanos, new ConcurrentHashMap<>());
+  private record Term(long number, ConcurrentHashMap<Line, LeaderCounter> lines) {
+    Term(long number) {
+      this(number, new ConcurrentHashMap<>());
     }
   }
 
@@ -74,8 +74,7 @@ public final class LeaderCounters {
   }
 
   private Term enter(long term) {
-    return current.updateAndGet(
-        known -> known.number() >= term ? known : new Term(term, ticker.nanos()));
+    return current.updateAndGet(known -> known.number() >= term ? known : new Term(term));
   }
 
   private void serve(Term term, CounterCall call) {
@@ -105,7 +104,6 @@ public final class LeaderCounters {
               ? CompletableFuture.completedFuture(new Proposal.Refused("the node is starting"))
               : registered.propose(command, RequestContext.ofNode(line.namespace().tenant()));
         },
-        ticker,
-        term.begunNanos());
+        ticker);
   }
 }

@@ -2,7 +2,6 @@ package io.tidemark.node.log.counter;
 
 import io.tidemark.core.namespace.SequenceMode;
 import io.tidemark.core.namespace.SequenceRule;
-import io.tidemark.core.value.FeatureLevel;
 import io.tidemark.template.Template;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -23,12 +22,12 @@ public interface OrderedCounters {
   CompletableFuture<Optional<CounterValues>> submit(CounterRequest request);
 
   /** Returns whether the leader may hold values of a sequence with this rule. */
-  static boolean cover(SequenceRule rule, int featureLevel) {
+  static boolean cover(SequenceRule rule) {
     Template template = rule.compiled();
-    return featureLevel >= FeatureLevel.LEADER_COUNTERS
-        && rule.mode() == SequenceMode.MONOTONIC
+    return rule.mode() == SequenceMode.MONOTONIC
         && rule.rangeSize().max() > 1
         && !rule.hasSeries()
+        && !rule.hasUnprintedSeries()
         && !rule.numbering().chronological()
         && (template == null || !template.printsNode());
   }

@@ -1,43 +1,42 @@
 package io.tidemark.node.log.counter;
 
-import static java.util.concurrent.TimeUnit.MINUTES;
 import static java.util.concurrent.TimeUnit.SECONDS;
 
 /**
- * Decides how many values the leader reserves for a line beyond those that requests wait for. They
- * are skipped if the leader changes or anything else moves the mark. Not thread-safe.
+ * Decides how many values the leader reserves for a busy line beyond those that requests wait for.
+ * They are skipped if the leader changes or anything else moves the mark. Not thread-safe.
  */
 final class ReserveAhead {
 
-  /** A line is busy after a burst of this many requests, or at over six a second. */
-  private static final double BUSY_REQUESTS = 24;
+  /** Fewer recent requests than this are no measure of the demand. */
+  private static final double REQUESTS_MIN = 24;
 
   private static final double REQUEST_MEMORY_NANOS = SECONDS.toNanos(4);
 
   /** How much demand a busy line gets. */
   private static final double VALUE_MEMORY_NANOS = SECONDS.toNanos(1);
 
-  private static final long EXACT_NANOS = MINUTES.toNanos(10);
+  /**
+   * After a move of the mark, a line gets the demand of an eighth of the time since. So however
+   * often that happens, it skips at most an eighth as many values as it issues.
+   */
+  private static final long RECOVERY_NANOS = SECONDS.toNanos(8);
 
-  /** Early in a term, requests that found no ready leader still arrive through the log. */
-  private static final long TAKEOVER_NANOS = SECONDS.toNanos(5);
-
+  private static final long JUST_MOVED_NANOS = SECONDS.toNanos(1);
   private static final long SHARE_OF_REST = 16;
   private static final long LAST_VALUES = 1_000;
 
-  private final long termBegunNanos;
   private long lastNanos;
-  private long exactUntilNanos;
+  private long movedNanos;
 
   /** Sums that decay exponentially. */
   private double requests;
 
   private double values;
 
-  ReserveAhead(long termBegunNanos, long nowNanos) {
-    this.termBegunNanos = termBegunNanos;
+  ReserveAhead(long nowNanos) {
     this.lastNanos = nowNanos;
-    this.exactUntilNanos = nowNanos;
+    this.movedNanos = nowNanos - RECOVERY_NANOS;
   }
 
   void requested(long count, long nowNanos) {
@@ -49,12 +48,11 @@ final class ReserveAhead {
 
   /** Records that something else moves the mark, which is likely to happen again. */
   void markMoved(long nowNanos) {
-    exactUntilNanos =
-        nowNanos + (nowNanos - termBegunNanos < TAKEOVER_NANOS ? TAKEOVER_NANOS : EXACT_NANOS);
+    movedNanos = nowNanos;
   }
 
-  boolean isExact(long nowNanos) {
-    return nowNanos - exactUntilNanos < 0;
+  boolean hasJustMoved(long nowNanos) {
+    return nowNanos - movedNanos < JUST_MOVED_NANOS;
   }
 
   /** Returns whether nobody has asked for a while. */
@@ -66,9 +64,11 @@ final class ReserveAhead {
    * @param left how many values the line has after those that requests wait for
    */
   long count(long left, long nowNanos) {
-    if (requests < BUSY_REQUESTS || isExact(nowNanos)) {
+    if (requests < REQUESTS_MIN) {
       return 0;
     }
-    return Math.clamp(Math.min(left / SHARE_OF_REST, left - LAST_VALUES), 0, (long) values);
+    double share = Math.min(1, (double) (nowNanos - movedNanos) / RECOVERY_NANOS);
+    return Math.clamp(
+        Math.min(left / SHARE_OF_REST, left - LAST_VALUES), 0, (long) (share * values));
   }
 }

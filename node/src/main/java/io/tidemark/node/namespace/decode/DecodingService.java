@@ -6,6 +6,7 @@ import io.tidemark.core.namespace.Kind;
 import io.tidemark.core.namespace.NamespaceRecord;
 import io.tidemark.core.namespace.NamespaceRule;
 import io.tidemark.core.namespace.SnowflakeRule;
+import io.tidemark.core.series.SeriesCounters;
 import io.tidemark.core.state.View;
 import io.tidemark.core.value.IncarnationNumber;
 import io.tidemark.core.value.NamespaceKey;
@@ -134,6 +135,13 @@ public final class DecodingService {
     return new SnowflakeDecoding(view).candidates(namespaces, text);
   }
 
+  /**
+   * Returns the readings as a timestamp of the namespaces, in state that the caller has confirmed.
+   */
+  public List<Reading> asTimestamp(View view, List<NamespaceRecord> namespaces, String text) {
+    return new TimestampDecoding(view).candidates(namespaces, text);
+  }
+
   /** Decodes by format only, in state that the caller has confirmed. */
   public List<Reading> byFormat(View view, Caller caller, String text) {
     return anywhere(new Provenance(new Ownership(view, caller, false)), List.of(), text).readings();
@@ -189,7 +197,9 @@ public final class DecodingService {
   /** Decodes by format, and with the rules of the given namespaces. */
   private Lookup anywhere(Provenance provenance, List<NamespaceRecord> namespaces, String text) {
     List<NamespaceRecord> sequences =
-        namespaces.stream().filter(each -> each.rule().sequence() != null).toList();
+        namespaces.stream()
+            .filter(each -> each.rule().sequence() != null && !SeriesCounters.areIn(each))
+            .toList();
     List<Reading> readings = new ArrayList<>();
     for (Reading reading : recognized(provenance, null, text)) {
       String id = KindSpelling.of(reading.kind(), null, text).stream().findFirst().orElse(text);
@@ -212,6 +222,7 @@ public final class DecodingService {
               .filter(DecodingService::isOfOwnLayout)
               .forEach(readings::add);
     }
+    readings.addAll(new TimestampDecoding(provenance.view()).candidates(namespaces, text));
     readings.sort(LIKELIEST_FIRST);
     ulidOfUuid(provenance, text).ifPresent(readings::add);
     readings = new ArrayList<>(withOwners(provenance, sequences, readings, text));
@@ -234,7 +245,8 @@ public final class DecodingService {
 
   private static boolean isOfThisCluster(Reading reading) {
     return (reading instanceof Reading.Stamped stamped && stamped.node().isPresent())
-        || (reading instanceof Reading.Snowflake snowflake && snowflake.isClaimed());
+        || (reading instanceof Reading.Snowflake snowflake && snowflake.isClaimed())
+        || reading instanceof Reading.Timestamp;
   }
 
   /** Every UUID has the bits of some ULID, so this returns only one that this cluster knows of. */
@@ -368,6 +380,9 @@ public final class DecodingService {
       case DecodedId.SnowflakeId id -> snowflake(provenance, Kind.SNOWFLAKE, id, namespace);
       case DecodedId.Snowflake53Id(var id) ->
           snowflake(provenance, Kind.SNOWFLAKE53, id, namespace);
+      case DecodedId.SequenceId(long value)
+          when namespace != null && namespace.rule().kind() == Kind.TIMESTAMP ->
+          Reading.Timestamp.of(value, List.of(namespace.name()));
       case DecodedId.SequenceId(long value) ->
           namespace == null || namespace.rule().sequence() == null
               ? new Reading.Value(value, Optional.empty(), Optional.empty())

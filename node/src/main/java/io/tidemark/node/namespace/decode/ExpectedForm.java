@@ -62,6 +62,7 @@ final class ExpectedForm {
       case NANOID ->
           "21 letters, digits, '-' and '_' in the case as issued, such as V1StGXR8_Z5jdHi6B-myT";
       case OBJECTID -> "24 hexadecimal digits, such as 68bc38698a1f0d3b2c41e907";
+      case TIMESTAMP -> "a whole number in digits only, such as 463267587686465536";
       case SNOWFLAKE, SNOWFLAKE53, SEQUENCE -> "a whole number in digits only, such as 1042";
     };
   }

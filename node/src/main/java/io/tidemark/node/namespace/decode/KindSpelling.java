@@ -79,7 +79,7 @@ final class KindSpelling {
       case KSUID ->
           set(Optional.of(joined(text)).filter(ksuid -> KsuidText.parse(ksuid).isPresent()));
       case NANOID -> set(Optional.of(joined(text)).filter(NanoIdText::matches));
-      case SNOWFLAKE, SNOWFLAKE53, SEQUENCE ->
+      case SNOWFLAKE, SNOWFLAKE53, SEQUENCE, TIMESTAMP ->
           CopiedText.numbers(text).stream()
               .map(number -> number.replaceFirst("^0+(?=.)", ""))
               .filter(number -> DecimalText.parse(number).isPresent())

@@ -1,6 +1,7 @@
 package io.tidemark.node.namespace.decode;
 
 import io.tidemark.core.incarnation.IncarnationRecord;
+import io.tidemark.core.line.LastRange;
 import io.tidemark.core.line.LineKey;
 import io.tidemark.core.line.LineRecord;
 import io.tidemark.core.line.Lines;
@@ -127,26 +128,34 @@ final class Provenance {
                 return false;
               }
               if (value < range.end() && (value - key.first()) % rule.step() == 0) {
-                found[0] = origin(key, range, rule);
+                found[0] =
+                    origin(
+                        new IdRange(key.first(), range.end(), rule.step()),
+                        range.incarnation(),
+                        range.reservedMillis());
               }
               return true;
             });
-    mayBeBehind |= found[0] == null && mayBeReserved(line, rule, value);
+    LineRecord stored = view.table(LineRecord.TABLE).get(line);
+    LastRange last = stored == null ? LastRange.NONE : stored.lastRange();
+    if (last.first() <= value && value < last.end() && (value - last.first()) % rule.step() == 0) {
+      found[0] =
+          origin(
+              new IdRange(last.first(), last.end(), rule.step()),
+              last.incarnation(),
+              last.reservedMillis());
+    }
+    mayBeBehind |= found[0] == null && mayBeReserved(stored, rule, value);
     return Optional.ofNullable(found[0]);
   }
 
   /** Returns whether a value of the line is still unreserved in the applied state. */
-  private boolean mayBeReserved(LineKey key, SequenceRule rule, long value) {
-    LineRecord line = view.table(LineRecord.TABLE).get(key);
+  private static boolean mayBeReserved(@Nullable LineRecord line, SequenceRule rule, long value) {
     long mark = line == null ? rule.start() : line.highWaterMark();
     return value >= mark && value <= rule.max() && (value - rule.start()) % rule.step() == 0;
   }
 
-  private Origin origin(RangeKey key, RangeRecord range, SequenceRule rule) {
-    return new Origin(
-        new IdRange(key.first(), range.end(), rule.step()),
-        range.incarnation(),
-        Instant.ofEpochMilli(range.reservedMillis()),
-        nodeOf(range.incarnation()));
+  private Origin origin(IdRange range, IncarnationNumber by, long reservedMillis) {
+    return new Origin(range, by, Instant.ofEpochMilli(reservedMillis), nodeOf(by));
   }
 }

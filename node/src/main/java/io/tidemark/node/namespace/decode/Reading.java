@@ -6,6 +6,7 @@ import io.tidemark.core.value.IdRange;
 import io.tidemark.core.value.IncarnationNumber;
 import io.tidemark.core.value.NamespaceName;
 import io.tidemark.core.value.NodeName;
+import io.tidemark.layout.TimestampLayout;
 import io.tidemark.template.PrintedId;
 import java.time.Instant;
 import java.util.List;
@@ -96,6 +97,32 @@ public sealed interface Reading {
     public static final int DIGITS_USUAL_MIN = 12;
 
     /** Returns the namespace, if only one has the layout. */
+    public Optional<NamespaceName> namespace() {
+      return namespaces.size() == 1 ? Optional.of(namespaces.getFirst()) : Optional.empty();
+    }
+  }
+
+  /**
+   * An ID of the kind {@code timestamp}.
+   *
+   * @param counter the counter within the millisecond
+   * @param namespaces those that may have issued it
+   */
+  record Timestamp(Instant time, long counter, List<NamespaceName> namespaces) implements Reading {
+
+    static Timestamp of(long value, List<NamespaceName> namespaces) {
+      return new Timestamp(
+          Instant.ofEpochMilli(TimestampLayout.millis(value)),
+          TimestampLayout.counter(value),
+          namespaces);
+    }
+
+    @Override
+    public Kind kind() {
+      return Kind.TIMESTAMP;
+    }
+
+    /** Returns the namespace, if only one may have issued it. */
     public Optional<NamespaceName> namespace() {
       return namespaces.size() == 1 ? Optional.of(namespaces.getFirst()) : Optional.empty();
     }

@@ -18,6 +18,7 @@ import io.tidemark.node.namespace.mark.MarkService.LineEnd;
 import io.tidemark.node.service.request.Problem;
 import io.tidemark.node.service.request.ProblemException;
 import io.tidemark.node.service.request.RequestContext;
+import java.time.InstantSource;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -25,7 +26,7 @@ import java.util.Set;
 import java.util.function.Function;
 
 /** Shows and ends the holds that a restore puts on namespaces. */
-record Holds(ClusterState state, LineEnds ends, LeaderRanges leader) {
+record Holds(ClusterState state, LineEnds ends, LeaderRanges leader, InstantSource wall) {
 
   Hold page(RequestContext context, NamespaceName name, int limit, Optional<String> pageToken) {
     return state
@@ -43,6 +44,7 @@ record Holds(ClusterState state, LineEnds ends, LeaderRanges leader) {
       RequestContext context,
       NamespaceName name,
       List<String> after,
+      boolean nothingElseIssued,
       boolean dryRun,
       Function<Command, RegisterOutcome.Resumed> commit) {
     NamespaceRecord namespace =
@@ -54,10 +56,19 @@ record Holds(ClusterState state, LineEnds ends, LeaderRanges leader) {
     for (LastId last : lasts) {
       // The leader holds a range only of a line that isn't on hold, and its mark is then ahead.
       if (leader
-          .unissued(namespace, last.span().label())
-          .filter(range -> range.first() < last.mark())
+          .position(namespace, last.span().label())
+          .filter(line -> line.inRange() && line.next() < last.mark())
           .isPresent()) {
         throw notOnHold(namespace, last);
+      }
+    }
+    if (!nothingElseIssued) {
+      List<String> unstated =
+          state
+              .during(context)
+              .read(view -> UnstatedLines.of(view, namespace, lasts, wall.millis()));
+      if (!unstated.isEmpty()) {
+        throw UnstatedLines.refusal(name, unstated);
       }
     }
     if (dryRun) {

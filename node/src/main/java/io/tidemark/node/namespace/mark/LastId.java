@@ -1,6 +1,8 @@
 package io.tidemark.node.namespace.mark;
 
 import io.tidemark.core.line.ForeignValue;
+import io.tidemark.core.line.LineRules;
+import io.tidemark.core.namespace.Kind;
 import io.tidemark.core.namespace.NamespaceRecord;
 import io.tidemark.core.namespace.RestoreHistory;
 import io.tidemark.core.namespace.SequenceRule;
@@ -44,6 +46,9 @@ record LastId(String id, String series, PeriodSpan span, DocumentDetails details
    * @throws ProblemException if the text does not identify exactly one value
    */
   static LastId parse(View view, NamespaceRecord namespace, String text) {
+    if (namespace.rule().kind() == Kind.TIMESTAMP) {
+      throw ProblemException.of(LineRules.wrongKind(namespace));
+    }
     SequenceRule rule = namespace.rule().sequence();
     if (rule == null) {
       throw ProblemException.refused(
@@ -57,7 +62,7 @@ record LastId(String id, String series, PeriodSpan span, DocumentDetails details
           "can't be continued from, because {opaque} prints the values in a random order; "
               + (RestoreHistory.isHeld(view, namespace)
                   ? "a restore keeps that order, so import the missing documents, raise the mark"
-                      + " past any later values, and resume without an ID"
+                      + " past any later values, and resume with \"nothing_else_issued\": true"
                   : OPAQUE_ADVICE));
     }
     TypedIds.Match match;

@@ -1,7 +1,11 @@
 package io.tidemark.node.namespace.mark;
 
+import io.tidemark.core.line.LineCommand.LeaderSkip;
+import io.tidemark.core.line.LineKey;
+import io.tidemark.core.line.LineRecord;
 import io.tidemark.core.namespace.NamespaceRecord;
 import io.tidemark.core.namespace.SequenceRule;
+import io.tidemark.core.value.FeatureLevel;
 import io.tidemark.core.value.IdRange;
 import io.tidemark.core.value.PeriodLabel;
 import io.tidemark.node.log.ClusterState;
@@ -13,88 +17,116 @@ import io.tidemark.node.service.request.Problem;
 import io.tidemark.node.service.request.ProblemException;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
-import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Asks the leader which values of an ordered counter it has reserved but not issued. The namespace
- * must come from a linearizable read. Blocks.
+ * Reads and moves counters of which the leader may hold values below the mark. The applied state
+ * must be current. Blocks.
  */
 public record LeaderRanges(
-    OrderedCounters counters, ClusterState state, LeaderTracker leaderTracker) {
+    OrderedCounters counters, LeaderTracker leaderTracker, ClusterState state) {
 
   private static final long RETRY_NANOS = 10_000_000;
-  private static final long OVERTAKING_FACTOR = 8;
-  private static final long PAST_MAX = 100_000;
 
-  /** Returns the values that the leader holds of a line; empty if the mark is the next value. */
-  Optional<IdRange> unissued(NamespaceRecord namespace, PeriodLabel label) {
-    return ask(namespace, new CounterRequest.Read(namespace.key(), label));
+  /**
+   * Where a line stands.
+   *
+   * @param next the value that it would issue next
+   * @param inRange whether the leader has said so, because it holds a range
+   * @param mayFollowRaise whether a raise that isn't recorded yet may have led to that value
+   */
+  public record Position(long next, long mark, boolean inRange, boolean mayFollowRaise) {}
+
+  /** Commits a new mark or, in a dry run, tries it. */
+  interface Move<R> {
+    /**
+     * @param byLeader what the leader has skipped, if the move only records that
+     */
+    R to(long mark, @Nullable LeaderSkip byLeader);
   }
 
   /**
-   * Moves a mark, judged by what was issued. A mark never falls, so a move into the leader's range
-   * becomes a move past it.
+   * A line as this node has applied it.
    *
-   * @param move commits a new mark or, in a dry run, tries it
+   * @param mayHideRange whether the cluster is at a level at which no line shows a range
+   */
+  private record Stored(long mark, long term, boolean showsRange, boolean mayHideRange) {}
+
+  /** Returns where a sequence without series stands; empty if its line has not started. */
+  Optional<Position> position(NamespaceRecord namespace, PeriodLabel label) {
+    return stored(namespace, label).map(line -> position(namespace, label, line));
+  }
+
+  private Position position(NamespaceRecord namespace, PeriodLabel label, Stored line) {
+    var read = new CounterRequest.Read(namespace.key(), label);
+    if (line.showsRange()) {
+      CounterValues held = ask(read);
+      return new Position(held.range().first(), held.range().end(), true, held.mayFollowRaise());
+    }
+    IdRange held = line.mayHideRange() && isCovered(namespace) ? ask(read).range() : null;
+    return held != null && held.count() > 0
+        ? new Position(held.first(), held.end(), true, false)
+        : new Position(line.mark(), line.mark(), false, false);
+  }
+
+  /**
+   * Moves a line to a value, judged by what was issued. A mark never falls, so within its range the
+   * leader skips to that value, and a second command records that.
    */
   <R> R moveMark(
       @Nullable NamespaceRecord namespace,
       PeriodLabel label,
       long to,
       boolean dryRun,
-      LongFunction<R> move) {
-    Optional<R> moved = movePastRange(namespace, label, to, dryRun, move);
-    if (moved.isPresent()) {
-      return moved.get();
+      Move<R> move) {
+    if (namespace != null
+        && isCovered(namespace)
+        && state.featureLevel() < FeatureLevel.DIRECT_INCREMENTS) {
+      return new ReleasingMove<R>(this, namespace, label, to, dryRun, move).run();
     }
     try {
-      return move.apply(to);
+      return move.to(to, null);
     } catch (ProblemException e) {
-      if (!e.isRefusal(Problem.Code.MARK_NOT_RAISED)) {
+      if (namespace == null || !e.isRefusal(Problem.Code.MARK_NOT_RAISED)) {
         throw e;
       }
-      // A new leader may have reserved beyond the target meanwhile, and not issued that far.
-      return movePastRange(namespace, label, to, dryRun, move).orElseThrow(() -> e);
+      state.catchUp();
+      Stored line = stored(namespace, label).filter(Stored::showsRange).orElseThrow(() -> e);
+      IdRange range =
+          ask(dryRun
+                  ? new CounterRequest.Read(namespace.key(), label)
+                  : new CounterRequest.Skip(namespace.key(), label, to))
+              .range();
+      if (range.count() == 0 || range.first() >= to) {
+        throw e;
+      }
+      return move.to(to, new LeaderSkip(range.first(), line.term()));
     }
   }
 
-  /** Like {@link #moveMark}, but only if the leader would still issue values below the target. */
-  <R> Optional<R> movePastRange(
-      @Nullable NamespaceRecord namespace,
-      PeriodLabel label,
-      long to,
-      boolean dryRun,
-      LongFunction<R> move) {
-    Optional<IdRange> released = Optional.empty();
-    if (namespace != null) {
-      released =
-          dryRun
-              ? unissued(namespace, label)
-              : ask(namespace, new CounterRequest.Release(namespace.key(), label, to));
-    }
-    IdRange range = released.filter(held -> held.first() < to && to <= held.end()).orElse(null);
-    if (range == null) {
-      return Optional.empty();
-    }
-    // The release was in time. But requests go on from the range's end, and can overtake the move.
-    for (long past = 1; ; past *= OVERTAKING_FACTOR) {
-      try {
-        return Optional.of(move.apply(range.end() + past * range.step()));
-      } catch (ProblemException e) {
-        if (!e.isRefusal(Problem.Code.MARK_NOT_RAISED) || past >= PAST_MAX) {
-          throw e;
-        }
-      }
-    }
+  private Optional<Stored> stored(NamespaceRecord namespace, PeriodLabel label) {
+    return state.readLocal(view -> {
+      LineRecord line =
+          view.table(LineRecord.TABLE)
+              .get(new LineKey(namespace.tenant(), namespace.number(), label));
+      long term = view.cluster().applied().term();
+      return Optional.ofNullable(line)
+          .map(found ->
+              new Stored(
+                  found.highWaterMark(),
+                  term,
+                  found.showsRangeOf(term),
+                  view.cluster().featureLevel() < FeatureLevel.DIRECT_INCREMENTS));
+    });
+  }
+
+  private static boolean isCovered(NamespaceRecord namespace) {
+    SequenceRule rule = namespace.rule().sequence();
+    return rule != null && OrderedCounters.cover(rule);
   }
 
   /** Fails if the leader doesn't respond, because the mark alone is then no answer. */
-  private Optional<IdRange> ask(NamespaceRecord namespace, CounterRequest request) {
-    SequenceRule rule = namespace.rule().sequence();
-    if (rule == null || !OrderedCounters.cover(rule, state.featureLevel())) {
-      return Optional.empty();
-    }
+  CounterValues ask(CounterRequest request) {
     long deadline = leaderTracker.deadlineNanos();
     while (!leaderTracker.isLost() && leaderTracker.millisUntil(deadline) > 0) {
       Optional<CounterValues> response =
@@ -104,12 +136,13 @@ public record LeaderRanges(
                   Optional.empty(), leaderTracker.millisUntil(deadline), TimeUnit.MILLISECONDS)
               .join();
       if (response.isPresent()) {
-        return response.map(CounterValues::range).filter(range -> range.count() > 0);
+        return response.get();
       }
       leaderTracker.ticker().park(RETRY_NANOS);
     }
     throw ProblemException.unavailable(
         Problem.Code.NO_QUORUM,
-        "no leader with a majority has said where namespace %s stands".formatted(namespace.name()));
+        "no leader with a majority has said where namespace %s stands"
+            .formatted(request.namespace().name()));
   }
 }

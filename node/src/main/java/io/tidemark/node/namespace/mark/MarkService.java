@@ -16,15 +16,18 @@ import io.tidemark.core.namespace.SequenceRule;
 import io.tidemark.core.register.RegisterCommand;
 import io.tidemark.core.register.RegisterOutcome;
 import io.tidemark.core.restore.RestoreCommand.ResumeMatching;
+import io.tidemark.core.series.SeriesCommand;
+import io.tidemark.core.series.SeriesCounters;
 import io.tidemark.core.state.View;
 import io.tidemark.core.value.FieldFault;
-import io.tidemark.core.value.IdRange;
 import io.tidemark.core.value.NamespaceName;
 import io.tidemark.core.value.NodeName;
 import io.tidemark.core.value.PeriodLabel;
 import io.tidemark.core.value.RequestHash;
 import io.tidemark.core.value.TenantId;
+import io.tidemark.layout.TimestampLayout;
 import io.tidemark.node.cluster.peer.Peers;
+import io.tidemark.node.issue.SeriesRoom;
 import io.tidemark.node.issue.StoredNamespaces;
 import io.tidemark.node.issue.period.PeriodCalendar;
 import io.tidemark.node.issue.period.PeriodSpan;
@@ -33,6 +36,7 @@ import io.tidemark.node.log.ClientCommands;
 import io.tidemark.node.log.ClusterState;
 import io.tidemark.node.log.DiskGuard;
 import io.tidemark.node.log.TenantShares;
+import io.tidemark.node.namespace.mark.LeaderRanges.Move;
 import io.tidemark.node.service.request.Problem;
 import io.tidemark.node.service.request.ProblemException;
 import io.tidemark.node.service.request.RequestContext;
@@ -43,7 +47,6 @@ import java.time.LocalDate;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
-import java.util.function.LongFunction;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -94,7 +97,7 @@ public final class MarkService {
     this.wall = wall;
     this.printing = printing;
     this.ends = new LineEnds(printing);
-    this.holds = new Holds(state, ends, leader);
+    this.holds = new Holds(state, ends, leader, wall);
     this.patterns = new PatternResumes(commands, state, ends);
   }
 
@@ -105,32 +108,56 @@ public final class MarkService {
    */
   public Raised raise(
       RequestContext context, NamespaceName name, Raise raise, @Nullable String key) {
-    Raising raising = raising(context, name, raise);
-    LongFunction<Command> move = raising.command();
-    LongFunction<Command> command =
+    Raising raising = raising(context, name, raise, /* dryRun= */ false);
+    Move<Command> move = raising.command();
+    Move<Command> command =
         key == null
             ? move
-            : to -> idempotent(context, key, name, raise, move.apply(raise.to()), move.apply(to));
+            : (to, skip) ->
+                idempotent(context, key, name, raise, move.to(raise.to(), null), move.to(to, skip));
     var committed =
         leader.moveMark(
             raising.namespace(),
             raising.label(),
             raise.to(),
             /* dryRun= */ false,
-            to -> commands.untilDecided(context, command.apply(to), Outcome.class));
-    List<NodeName> applied = peers.applied(committed.position(), IN_FORCE_MILLIS_MAX).join();
-    raising =
-        raising.unconfirmedBy(
-            peers.nodes().stream().filter(node -> !applied.contains(node)).toList());
+            (to, skip) -> commands.untilDecided(context, command.to(to, skip), Outcome.class));
+    if (!isCounterSet(raise, raising.namespace())) {
+      List<NodeName> applied = peers.applied(committed.position(), IN_FORCE_MILLIS_MAX).join();
+      raising =
+          raising.unconfirmedBy(
+              peers.nodes().stream().filter(node -> !applied.contains(node)).toList());
+    }
     return committed.outcome() instanceof IdempotentOutcome.Executed executed
         ? raised(
             raise, raising, (HighWaterMarkRaised) executed.stored().outcome(), executed.replayed())
         : raised(raise, raising, (HighWaterMarkRaised) committed.outcome(), false);
   }
 
-  /** See {@link LeaderRanges#unissued}. */
-  public Optional<IdRange> unissued(NamespaceRecord namespace) {
-    return leader.unissued(namespace, PeriodLabel.NONE);
+  /** Returns whether it is a Redis {@code SET} of a key of which no node holds values. */
+  private static boolean isCounterSet(Raise raise, @Nullable NamespaceRecord namespace) {
+    SequenceRule rule = namespace == null ? null : namespace.rule().sequence();
+    return rule != null
+        && rule.mode() == SequenceMode.MONOTONIC
+        && raise.reason().equals(GapRecord.REDIS_SET_REASON);
+  }
+
+  /** See {@link LeaderRanges#position}. */
+  public Optional<LeaderRanges.Position> position(NamespaceRecord namespace) {
+    return leader.position(namespace, PeriodLabel.NONE);
+  }
+
+  /**
+   * Returns where a {@code timestamp} namespace stands: every ID that was issued is below its next
+   * value, and no later one is.
+   */
+  public LeaderRanges.Position positionOfTimestamps(NamespaceRecord namespace) {
+    long floor = TimestampLayout.first(state.readLocal(View::cluster).floor().timeMillis());
+    return position(namespace)
+        .map(line ->
+            new LeaderRanges.Position(
+                Math.max(line.next(), floor), Math.max(line.mark(), floor), line.inRange(), false))
+        .orElseGet(() -> new LeaderRanges.Position(floor, floor, false, false));
   }
 
   /** See {@link LastRaise#below}. */
@@ -140,14 +167,14 @@ public final class MarkService {
 
   /** Returns or throws what {@link #raise} would, and changes nothing. */
   public Raised previewRaise(RequestContext context, NamespaceName name, Raise raise) {
-    Raising raising = raising(context, name, raise);
+    Raising raising = raising(context, name, raise, /* dryRun= */ true);
     HighWaterMarkRaised outcome =
         leader.moveMark(
             raising.namespace(),
             raising.label(),
             raise.to(),
             /* dryRun= */ true,
-            to -> dryRun(context, raising.command().apply(to)));
+            (to, skip) -> dryRun(context, raising.command().to(to, skip)));
     return raised(raise, raising, outcome, false);
   }
 
@@ -158,7 +185,7 @@ public final class MarkService {
    * @param command creates the command for a new mark
    */
   private record Raising(
-      LongFunction<Command> command,
+      Move<Command> command,
       @Nullable NamespaceRecord namespace,
       String series,
       PeriodLabel label,
@@ -222,12 +249,25 @@ public final class MarkService {
     return raise.series().isEmpty() && raise.reason().isEmpty();
   }
 
-  private Raising raising(RequestContext context, NamespaceName name, Raise raise) {
+  private Raising raising(RequestContext context, NamespaceName name, Raise raise, boolean dryRun) {
     commands.requireReady();
     if (raise.reason().equals(GapRecord.REDIS_SET_REASON)) {
       requireRoomForGap(context.tenant());
     }
-    return state.read(view -> raising(view, context.tenant(), name, raise));
+    // The command names the rule's generation, so a SET needs no round before it.
+    if (dryRun
+        || !state
+            .ungated()
+            .readLocal(
+                view -> isCounterSet(raise, StoredNamespaces.find(view, context.tenant(), name)))) {
+      state.catchUp();
+    }
+    Raising raising = state.readLocal(view -> raising(view, context.tenant(), name, raise));
+    NamespaceRecord namespace = raising.namespace();
+    if (namespace != null && SeriesCounters.areIn(namespace) && !raise.series().isEmpty()) {
+      new SeriesRoom(disk, shares).require(namespace, List.of(raise.series()));
+    }
+    return raising;
   }
 
   /**
@@ -248,23 +288,25 @@ public final class MarkService {
     if (isPlain(raise)) {
       NamespaceRecord namespace = StoredNamespaces.find(view, tenant, name);
       PeriodSpan span = spanOf(namespace, name, raise.period());
-      LongFunction<Command> command =
-          to -> new LineCommand.RaiseHighWaterMark(name, span.label(), to, span.proposed());
+      Move<Command> command =
+          (to, skip) ->
+              skip == null || namespace == null
+                  ? new LineCommand.RaiseHighWaterMark(name, span.label(), to, span.proposed())
+                  : skipping(namespace, "", span, GapRecord.Cause.RAISED, "").to(to, skip);
       return new Raising(command, namespace, "", span.label(), opaqueWarning(namespace).toList());
     }
     NamespaceRecord namespace = StoredNamespaces.require(view, tenant, name);
     PeriodSpan span = spanOf(namespace, name, raise.period());
-    LongFunction<Command> command =
-        to ->
-            new LineCommand.SkipValues(
-                name,
-                namespace.generation(),
-                raise.series(),
-                span.label(),
-                span.proposed(),
-                to,
-                GapRecord.Cause.RAISED,
-                raise.reason());
+    if (SeriesCounters.areIn(namespace) && !raise.series().isEmpty()) {
+      return new Raising(
+          (to, _) -> new SeriesCommand.Raise(name, raise.series(), to),
+          namespace,
+          "",
+          span.label(),
+          List.of());
+    }
+    Move<Command> command =
+        skipping(namespace, raise.series(), span, GapRecord.Cause.RAISED, raise.reason());
     String series = Lines.areBySeries(namespace) ? raise.series() : "";
     return new Raising(
         command,
@@ -273,6 +315,25 @@ public final class MarkService {
         span.label(),
         Stream.concat(SeriesWarnings.of(view, namespace, series).stream(), opaqueWarning(namespace))
             .toList());
+  }
+
+  private static Move<Command> skipping(
+      NamespaceRecord namespace,
+      String series,
+      PeriodSpan span,
+      GapRecord.Cause cause,
+      String reason) {
+    return (to, skip) ->
+        new LineCommand.SkipValues(
+            namespace.name(),
+            namespace.generation(),
+            series,
+            span.label(),
+            span.proposed(),
+            to,
+            cause,
+            reason,
+            skip);
   }
 
   private static Stream<String> opaqueWarning(@Nullable NamespaceRecord namespace) {
@@ -334,8 +395,7 @@ public final class MarkService {
   }
 
   /**
-   * Continues one line after the last ID that another system issued. Repeatable, unless the ID is
-   * within the leader's range: the mark then moves past that range, and a repeat is refused.
+   * Continues one line after the last ID that another system issued. Repeatable.
    *
    * @param reason shown in the gap report; may be empty
    */
@@ -348,6 +408,12 @@ public final class MarkService {
     commands.requireReady();
     NamespaceRecord namespace =
         state.read(view -> StoredNamespaces.require(view, context.tenant(), name));
+    if (SeriesCounters.areIn(namespace)) {
+      throw ProblemException.refused(
+          Problem.Code.WRONG_KIND,
+          "the IDs of namespace %1$s don't show their series; continue them with POST /v1/namespaces/%1$s/series/seed"
+              .formatted(name));
+    }
     LastId last = state.readLocal(view -> LastId.parse(view, namespace, id));
     SequenceRule rule = namespace.sequenceAt(namespace.templateVersion());
     long valueMax =
@@ -358,17 +424,8 @@ public final class MarkService {
           "is longer than the max_length of %d characters; check the ID, or raise max_length"
               .formatted(rule.numbering().maxLength()));
     }
-    LongFunction<Command> command =
-        mark ->
-            new LineCommand.SkipValues(
-                name,
-                namespace.generation(),
-                last.series(),
-                last.span().label(),
-                last.span().proposed(),
-                mark,
-                GapRecord.Cause.EXTERNAL,
-                reason);
+    Move<Command> command =
+        skipping(namespace, last.series(), last.span(), GapRecord.Cause.EXTERNAL, reason);
     List<String> warnings =
         state.readLocal(view ->
             Stream.of(
@@ -385,10 +442,10 @@ public final class MarkService {
               label,
               last.mark(),
               dryRun,
-              mark ->
+              (mark, skip) ->
                   dryRun
-                      ? dryRun(context, command.apply(mark))
-                      : move(context, command.apply(mark), HighWaterMarkRaised.class));
+                      ? dryRun(context, command.to(mark, skip))
+                      : move(context, command.to(mark, skip), HighWaterMarkRaised.class));
       LineEnd line = state.readLocal(view -> ends.after(view, namespace, last, moved.to()));
       return new Moved(moved.from(), line, warnings);
     } catch (ProblemException e) {
@@ -404,15 +461,13 @@ public final class MarkService {
       PeriodLabel label,
       long next,
       boolean dryRun,
-      LongFunction<HighWaterMarkRaised> move) {
-    if (leader.unissued(namespace, label).filter(held -> held.first() == next).isPresent()) {
-      return new HighWaterMarkRaised(next, next);
-    }
-    HighWaterMarkRaised moved = leader.moveMark(namespace, label, next, dryRun, move);
-    // A mark that hasn't moved may be the end of a range that a new leader has just reserved.
-    return moved.from() == moved.to()
-        ? leader.movePastRange(namespace, label, next, dryRun, move).orElse(moved)
-        : moved;
+      Move<HighWaterMarkRaised> move) {
+    return leader
+            .position(namespace, label)
+            .filter(line -> line.inRange() && line.next() == next)
+            .isPresent()
+        ? new HighWaterMarkRaised(next, next)
+        : leader.moveMark(namespace, label, next, dryRun, move);
   }
 
   /** Returns or throws what {@link #continueAfter} would, and changes nothing. */
@@ -441,16 +496,23 @@ public final class MarkService {
    *
    * @param after the last IDs that were handed out, at most one per line. Other lines continue at
    *     their marks
+   * @param nothingElseIssued the caller's statement that those marks are right. Without it, each
+   *     open line needs a last ID or an import
    * @param dryRun whether to only check the request
    * @return the lines of those IDs
    */
   public List<LineEnd> resume(
-      RequestContext context, NamespaceName name, List<String> after, boolean dryRun) {
+      RequestContext context,
+      NamespaceName name,
+      List<String> after,
+      boolean nothingElseIssued,
+      boolean dryRun) {
     commands.requireReady();
     return holds.resume(
         context,
         name,
         after,
+        nothingElseIssued,
         dryRun,
         command -> move(context, command, RegisterOutcome.Resumed.class));
   }

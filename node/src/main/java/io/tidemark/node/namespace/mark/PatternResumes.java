@@ -8,7 +8,6 @@ import io.tidemark.core.register.RegisterOutcome;
 import io.tidemark.core.restore.RestoreCommand.ResumeMatching;
 import io.tidemark.core.restore.ResumeRules;
 import io.tidemark.core.state.View;
-import io.tidemark.core.value.FeatureLevel;
 import io.tidemark.node.log.ClientCommands;
 import io.tidemark.node.log.ClusterState;
 import io.tidemark.node.service.request.RequestContext;
@@ -53,11 +52,6 @@ public final class PatternResumes {
   /** See {@link MarkService#resumeMatching}. */
   Sequences resume(RequestContext context, ResumeMatching command, boolean dryRun) {
     commands.requireReady();
-    state.requireFeatureLevel(
-        FeatureLevel.DEFAULT_HOLDS,
-        level ->
-            "resuming by pattern needs feature level %d, the cluster is at %d; resume each held namespace by its name"
-                .formatted(FeatureLevel.DEFAULT_HOLDS, level));
     Before before =
         state.read(view ->
             new Before(

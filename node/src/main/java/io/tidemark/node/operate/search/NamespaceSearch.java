@@ -10,6 +10,7 @@ import io.tidemark.core.namespace.NamespaceRecord;
 import io.tidemark.core.namespace.SequenceRule;
 import io.tidemark.core.register.Document;
 import io.tidemark.core.register.Register;
+import io.tidemark.core.series.SeriesCounters;
 import io.tidemark.core.state.View;
 import io.tidemark.core.value.NamespaceName;
 import io.tidemark.core.value.PeriodLabel;
@@ -69,6 +70,7 @@ final class NamespaceSearch {
 
   private final List<NamespaceRecord> readable = new ArrayList<>();
   private final List<NamespaceRecord> snowflakes = new ArrayList<>();
+  private final List<NamespaceRecord> timestamps = new ArrayList<>();
   private final Set<String> transactions = new LinkedHashSet<>();
 
   /**
@@ -123,28 +125,38 @@ final class NamespaceSearch {
           return ranking.hasRoom() && namespaces.take();
         });
     if (mayRead) {
-      bySnowflakeLayouts();
+      byLayouts();
     }
   }
 
   private void search(NamespaceRecord namespace) {
     byRef(namespace);
     if (scope.mayRead(namespace)) {
-      if ((namespace.rule().sequence() != null && sieve.passes(namespace) && rules.take())
-          || isUuidOfRegisteredTypeId(namespace)) {
+      if ((namespace.rule().sequence() != null
+              && !SeriesCounters.areIn(namespace)
+              && sieve.passes(namespace)
+              && rules.take())
+          || isRegistered(namespace)) {
         byRule(namespace);
       }
       if (namespace.rule().form() instanceof Form.LaidOut) {
         snowflakes.add(namespace);
+      } else if (namespace.rule().kind() == Kind.TIMESTAMP) {
+        timestamps.add(namespace);
       }
       byNumber(namespace);
       keepForSimilar(namespace);
     }
   }
 
-  /** A UUID lacks the prefix under which its TypeID is indexed. */
-  private boolean isUuidOfRegisteredTypeId(NamespaceRecord namespace) {
-    if (!isUuid || namespace.rule().kind() != Kind.TYPEID || !rules.take()) {
+  /**
+   * Finds what the format doesn't lead to. A UUID lacks the prefix under which its TypeID is
+   * indexed, and a timestamp looks like any number.
+   */
+  private boolean isRegistered(NamespaceRecord namespace) {
+    Kind kind = namespace.rule().kind();
+    if (!((isUuid && kind == Kind.TYPEID) || (isNumber && kind == Kind.TIMESTAMP))
+        || !rules.take()) {
       return false;
     }
     Reading reading = scope.reading(namespace, text);
@@ -198,10 +210,19 @@ final class NamespaceSearch {
   }
 
   /** Adds the readings that the nodes may have issued or, if there are none, the plausible ones. */
-  private void bySnowflakeLayouts() {
+  private void byLayouts() {
+    List<Reading> stamped = scope.decoding().asTimestamp(view, timestamps, text);
     List<Reading> plausible = scope.decoding().byLayouts(view, snowflakes, text);
     List<Reading> claimed = plausible.stream().filter(each -> snowflake(each).isClaimed()).toList();
-    List<Reading> best = claimed.isEmpty() ? plausible : claimed;
+    List<Reading> best = claimed.isEmpty() && stamped.isEmpty() ? plausible : claimed;
+    boolean isAmbiguous = best.size() + stamped.size() > 1;
+    for (Reading reading : stamped) {
+      Reading.Timestamp timestamp = (Reading.Timestamp) reading.meant();
+      ranking.add(
+          Rank.SNOWFLAKE,
+          timestamp.time().toEpochMilli(),
+          new Match.OfId(timestamp.namespace().orElse(null), reading, isAmbiguous));
+    }
     for (Reading reading : best) {
       Reading.Snowflake snowflake = snowflake(reading);
       boolean isShort =
@@ -210,7 +231,7 @@ final class NamespaceSearch {
       ranking.add(
           snowflake.isClaimed() ? ofClaimed : Rank.FORM,
           snowflake.time().toEpochMilli(),
-          new Match.OfId(snowflake.namespace().orElse(null), reading, best.size() > 1));
+          new Match.OfId(snowflake.namespace().orElse(null), reading, isAmbiguous));
     }
   }
 

@@ -59,6 +59,7 @@ final class NumberSearch {
   void in(NamespaceRecord namespace) {
     SequenceRule rule = namespace.rule().sequence();
     if (rule == null
+        || rule.hasUnprintedSeries()
         || namespace.deleted()
         || !words.mayBeTyped()
         || words.numbers().isEmpty()

@@ -10,7 +10,10 @@ public enum Rank {
   KNOWN_ID,
   /** The text is the bare number of a document. */
   NUMBER,
-  /** The text is a snowflake whose worker number was in use at its time. */
+  /**
+   * The text is a snowflake whose worker number was in use at its time, or a timestamp that a
+   * namespace has passed.
+   */
   SNOWFLAKE,
   /** The text is a whole ID of which there is no record. */
   UNKNOWN_ID,

@@ -23,7 +23,7 @@ record ReadingParts(String id, @Nullable Owner owner, Reading.@Nullable Value nu
       case Reading.Owned(Owner owner, Reading meant) ->
           new ReadingParts(text, owner, of(text, meant).number());
       case Reading.Value value -> new ReadingParts(text, null, value);
-      case Reading.Stamped _, Reading.Snowflake _, Reading.Random _ ->
+      case Reading.Stamped _, Reading.Snowflake _, Reading.Timestamp _, Reading.Random _ ->
           new ReadingParts(text, null, null);
     };
   }

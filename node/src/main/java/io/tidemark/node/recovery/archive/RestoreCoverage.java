@@ -7,12 +7,16 @@ import io.tidemark.core.line.LineKey;
 import io.tidemark.core.line.LineRecord;
 import io.tidemark.core.line.Lines;
 import io.tidemark.core.line.SeriesRecord;
+import io.tidemark.core.line.TimestampRules;
+import io.tidemark.core.namespace.Kind;
 import io.tidemark.core.namespace.NamespacePattern;
 import io.tidemark.core.namespace.NamespaceRecord;
 import io.tidemark.core.namespace.RestoreHistory;
 import io.tidemark.core.namespace.SequenceRule;
+import io.tidemark.core.series.SeriesCounters;
 import io.tidemark.core.state.View;
 import io.tidemark.core.value.PeriodLabel;
+import io.tidemark.core.value.RequestHash;
 import io.tidemark.core.value.TimeWindow;
 import io.tidemark.node.log.StateReader;
 import java.util.ArrayList;
@@ -62,28 +66,74 @@ public final class RestoreCoverage {
           }
           return found.isEmpty();
         });
+    return found.stream()
+        .findFirst()
+        .or(() ->
+            owners.values().stream()
+                .map(Owner::namespace)
+                .filter(SeriesCounters::areIn)
+                .flatMap(namespace ->
+                    shortfall(SeriesCounters.of(archived, namespace), restored).stream())
+                .findFirst());
+  }
+
+  /** Describes the first unprinted series, deleted or not, that would repeat values. */
+  private static Optional<String> shortfall(SeriesCounters archived, StateReader restored) {
+    List<String> found = new ArrayList<>();
+    archived.scan(
+        null,
+        (hash, series) -> {
+          long next = restored.read(view -> nextValue(view, archived.namespace(), hash));
+          if (next < archived.mark(series)) {
+            found.add(
+                "a series of %s/%s would continue at %d, but its high-water mark in the archive is %d"
+                    .formatted(
+                        archived.namespace().tenant(),
+                        archived.namespace().name(),
+                        next,
+                        archived.mark(series)));
+          }
+          return found.isEmpty();
+        });
     return found.stream().findFirst();
   }
 
+  private static long nextValue(View view, NamespaceRecord former, RequestHash series) {
+    NamespaceRecord namespace = successor(view, former);
+    if (DeletedTenant.isPermanent(view, former.tenant()) || namespace.rule().sequence() == null) {
+      return Long.MAX_VALUE;
+    }
+    SeriesCounters counters = SeriesCounters.of(view, namespace);
+    return counters.mark(counters.get(counters.keyOf(series)));
+  }
+
+  /** A missing namespace counts as recreated with the same rule. */
+  private static NamespaceRecord successor(View view, NamespaceRecord former) {
+    NamespaceRecord stored = view.table(NamespaceRecord.TABLE).get(former.key());
+    return stored != null
+        ? stored
+        : NamespaceRecord.of(
+            former.key(),
+            view.cluster().nextNamespaceNumber(),
+            1,
+            former.rule(),
+            NamespaceRecord.PastUse.NONE);
+  }
+
   /**
-   * Returns {@link Long#MAX_VALUE} for a line that issues nothing. A missing namespace counts as
-   * recreated with the same rule. One that is held only by default counts as resumed in bulk, which
-   * relies on the bound.
+   * Returns {@link Long#MAX_VALUE} for a line that issues nothing. A namespace that is held only by
+   * default counts as resumed in bulk, which relies on the bound.
    */
   private static long nextValue(View view, Owner owner, PeriodLabel label, TimeWindow period) {
     NamespaceRecord former = owner.namespace();
     if (DeletedTenant.isPermanent(view, former.tenant())) {
       return Long.MAX_VALUE;
     }
-    NamespaceRecord namespace = view.table(NamespaceRecord.TABLE).get(former.key());
-    if (namespace == null) {
-      namespace =
-          NamespaceRecord.of(
-              former.key(),
-              view.cluster().nextNamespaceNumber(),
-              1,
-              former.rule(),
-              NamespaceRecord.PastUse.NONE);
+    NamespaceRecord namespace = successor(view, former);
+    if (former.rule().kind() == Kind.TIMESTAMP) {
+      return namespace.rule().kind() == Kind.TIMESTAMP
+          ? TimestampRules.unreserved(view, namespace)
+          : Long.MAX_VALUE;
     }
     SequenceRule rule = namespace.rule().sequence();
     RestoreHistory history = RestoreHistory.of(view);

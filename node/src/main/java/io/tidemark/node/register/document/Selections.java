@@ -1,5 +1,6 @@
 package io.tidemark.node.register.document;
 
+import io.tidemark.core.line.DetailRules;
 import io.tidemark.core.namespace.NamespaceRecord;
 import io.tidemark.core.namespace.SequenceRule;
 import io.tidemark.core.state.View;
@@ -17,6 +18,9 @@ public final class Selections {
   /** Refuses a series that the namespace can't have. */
   public static void requireSeries(NamespaceRecord namespace, String series) {
     SequenceRule rule = namespace.rule().sequence();
+    if (rule != null && rule.hasUnprintedSeries()) {
+      throw ProblemException.of(DetailRules.noDocuments(namespace));
+    }
     if (rule == null || !rule.hasSeries()) {
       throw ProblemException.refused(
           Problem.Code.SERIES_INVALID,

@@ -10,7 +10,6 @@ import io.tidemark.core.namespace.SequenceRule;
 import io.tidemark.core.register.RegisterCommand;
 import io.tidemark.core.register.RegisterOutcome;
 import io.tidemark.core.state.View;
-import io.tidemark.core.value.FeatureLevel;
 import io.tidemark.core.value.NamespaceName;
 import io.tidemark.core.value.PeriodLabel;
 import io.tidemark.node.issue.StoredNamespaces;
@@ -140,7 +139,7 @@ public final class GapService {
           Problem.Code.PRECONDITION_FAILED,
           "%s; your reason was not recorded".formatted(earlier.get()));
     }
-    boolean guarded = earlier.isEmpty() && state.featureLevel() >= FeatureLevel.KEPT_GAP_REASONS;
+    boolean guarded = earlier.isEmpty();
     var command =
         new RegisterCommand.ExplainGap(
             name, from.series(), new PeriodLabel(from.period()), from.value(), to, reason, guarded);

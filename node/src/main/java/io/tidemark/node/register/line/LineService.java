@@ -7,6 +7,8 @@ import io.tidemark.core.line.LineRecord;
 import io.tidemark.core.line.Lines;
 import io.tidemark.core.namespace.NamespaceRecord;
 import io.tidemark.core.namespace.SequenceRule;
+import io.tidemark.core.series.SeriesCounters;
+import io.tidemark.core.series.SeriesNames;
 import io.tidemark.core.state.View;
 import io.tidemark.core.value.NamespaceName;
 import io.tidemark.core.value.PeriodLabel;
@@ -27,6 +29,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.NavigableSet;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Predicate;
@@ -80,6 +83,13 @@ public final class LineService {
    * in it. The read is local, so it is as fresh as that of the namespace.
    */
   public SeriesMark mark(NamespaceRecord namespace, String series) {
+    if (SeriesCounters.areIn(namespace)) {
+      SeriesService.require(SeriesNames.refusal(List.of(series)));
+      return state.readLocal(view -> {
+        SeriesCounters counters = SeriesCounters.of(view, namespace);
+        return new SeriesMark(null, counters.mark(counters.get(counters.keyOf(series))));
+      });
+    }
     Selections.requireSeries(namespace, series);
     PeriodCalendar calendar =
         PeriodCalendar.require(namespace.name(), namespace.sequenceAt(namespace.templateVersion()));
@@ -109,6 +119,11 @@ public final class LineService {
     NamespaceRecord namespace =
         state.during(context).read(view -> StoredNamespaces.require(view, context.tenant(), name));
     SequenceRule rule = namespace.rule().sequence();
+    if (SeriesCounters.areIn(namespace)) {
+      return state
+          .during(context)
+          .readLocal(view -> unprinted(SeriesCounters.of(view, namespace), limit, pageToken));
+    }
     if (rule == null || !rule.hasSeries()) {
       return new Page<>(List.of(), Optional.empty());
     }
@@ -135,6 +150,23 @@ public final class LineService {
       return searched.incrementAndGet() < SEARCHED_DOCUMENTS_MAX;
     });
     return names.page().map(series -> new UsedSeries(series, Optional.empty()));
+  }
+
+  private static Page<UsedSeries> unprinted(
+      SeriesCounters counters, int limit, Optional<String> pageToken) {
+    return SeriesPages.readUnprinted(counters, limit, pageToken)
+        .map(series -> {
+          long mark = counters.mark(series);
+          OptionalLong last = counters.last(series);
+          LineEnd end =
+              new LineEnd(
+                  series.name(),
+                  null,
+                  last.isPresent() ? Long.toString(last.getAsLong()) : null,
+                  mark,
+                  mark > counters.rule().max() ? null : Long.toString(mark));
+          return new UsedSeries(series.name(), Optional.of(end));
+        });
   }
 
   private Page<UsedSeries> withCounters(

@@ -7,7 +7,6 @@ import io.tidemark.core.transaction.TransactionCommand;
 import io.tidemark.core.transaction.TransactionCommand.Wanted;
 import io.tidemark.core.transaction.TransactionKey;
 import io.tidemark.core.transaction.TransactionRecord;
-import io.tidemark.core.value.FeatureLevel;
 import io.tidemark.node.log.ClusterState;
 import io.tidemark.node.service.request.Caller;
 import io.tidemark.node.service.request.ProblemException;
@@ -37,12 +36,9 @@ public final class ScopeCheck {
     return caller.open() ? IssueScope.ALL : IssueScope.of(caller.grants());
   }
 
-  /**
-   * Returns the command that opens a transaction, with the scopes that the feature level allows.
-   */
-  TransactionCommand.Reserve opening(
+  /** Returns the command that opens a transaction, with its caller's scopes. */
+  static TransactionCommand.Reserve opening(
       Caller caller, String id, List<Wanted> wanted, OpenRequest request) {
-    boolean hasOwners = state.featureLevel() >= FeatureLevel.TRANSACTION_OWNERS;
     IssueScope scope = scopeOf(caller);
     return new TransactionCommand.Reserve(
         id,
@@ -50,8 +46,8 @@ public final class ScopeCheck {
         request.ref(),
         request.life().toMillis(),
         request.compensations(),
-        hasOwners && !scope.equals(IssueScope.ALL) ? scope : IssueScope.UNSTATED,
-        hasOwners && wanted.isEmpty() ? IssueScope.of(caller.grants()) : IssueScope.UNSTATED);
+        scope.equals(IssueScope.ALL) ? IssueScope.UNSTATED : scope,
+        wanted.isEmpty() ? IssueScope.of(caller.grants()) : IssueScope.UNSTATED);
   }
 
   /**

@@ -196,7 +196,7 @@ public final class TransactionService {
     }
     List<String> warnings = new ArrayList<>(places.warnings(context, opening.items()));
     List<String> whileOpen = dates.warnings(context, opening);
-    Command command = scopes.opening(context.caller(), id, wanted, opening);
+    Command command = ScopeCheck.opening(context.caller(), id, wanted, opening);
     boolean dated = opening.items().stream().anyMatch(item -> item.date() != null);
     TransactionStatus status = decidedInPeriod(context, command, opening.items(), dated);
     List<String> ignored =

@@ -1,5 +1,6 @@
 package io.tidemark.node.service.request;
 
+import io.tidemark.access.ApiKeyText;
 import io.tidemark.access.Grants;
 import io.tidemark.access.Permission;
 import io.tidemark.access.Principal;
@@ -21,6 +22,7 @@ import org.jspecify.annotations.Nullable;
  * @param pending the credential, if authenticating it requires a quorum read; otherwise null
  * @param temporary whether the credential only stands in for a key: one of its tokens, or its
  *     previous secret during the overlap
+ * @param secret the credential, if it is a valid API key
  */
 public record Caller(
     Principal principal,
@@ -31,7 +33,8 @@ public record Caller(
     String from,
     IdQuota quota,
     @Nullable Credential pending,
-    boolean temporary) {
+    boolean temporary,
+    @Nullable ApiKeyText secret) {
 
   /** A caller without credentials while access control is off. */
   public static final Caller ANYONE = named(TenantId.DEFAULT, "");
@@ -45,7 +48,7 @@ public record Caller(
       String fault,
       String from,
       IdQuota quota) {
-    this(principal, tenant, grants, open, fault, from, quota, null, false);
+    this(principal, tenant, grants, open, fault, from, quota, null, false, null);
   }
 
   /** Returns an unrestricted caller that has only a name. */
@@ -71,7 +74,8 @@ public record Caller(
         "",
         IdQuota.UNLIMITED,
         credential,
-        false);
+        false,
+        null);
   }
 
   /** Returns a caller that proved read access to this node's data directory. */
@@ -136,26 +140,35 @@ public record Caller(
         from,
         quota,
         pending == null ? null : pending.in(other),
-        temporary);
+        temporary,
+        secret);
   }
 
   /** Returns a copy that may do only what its grants allow, as if access were enforced. */
   public Caller enforced() {
-    return new Caller(principal, tenant, grants, false, fault, from, quota, pending, temporary);
+    return new Caller(
+        principal, tenant, grants, false, fault, from, quota, pending, temporary, secret);
   }
 
   /** Returns a copy with another quota. */
   public Caller with(IdQuota other) {
-    return new Caller(principal, tenant, grants, open, fault, from, other, pending, temporary);
+    return new Caller(
+        principal, tenant, grants, open, fault, from, other, pending, temporary, secret);
   }
 
   /** Returns a copy with the given client address. */
   public Caller at(String address) {
-    return new Caller(principal, tenant, grants, open, fault, address, quota, null, temporary);
+    return new Caller(
+        principal, tenant, grants, open, fault, address, quota, null, temporary, secret);
   }
 
-  /** Returns a copy whose credential only stands in for its key. */
-  public Caller asTemporary() {
-    return new Caller(principal, tenant, grants, open, fault, from, quota, pending, true);
+  /**
+   * Returns a copy that has presented a credential of its key.
+   *
+   * @param presented null for a token
+   */
+  public Caller presenting(@Nullable ApiKeyText presented, boolean isTemporary) {
+    return new Caller(
+        principal, tenant, grants, open, fault, from, quota, pending, isTemporary, presented);
   }
 }

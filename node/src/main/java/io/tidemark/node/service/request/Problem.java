@@ -61,6 +61,7 @@ public record Problem(
     boolean retryable =
         switch (code) {
           case CLOCK_OUT_OF_BOUNDS, TIME_HELD, WORKERS_EXHAUSTED, NO_QUORUM, DRAINING -> true;
+          case RANGE_EXHAUSTED -> true; // The leader has the next values.
           default -> false;
         };
     return new Problem(
@@ -77,6 +78,7 @@ public record Problem(
       case PRECONDITION_FAILED -> Code.PRECONDITION_FAILED;
       case DEFAULT_NAMESPACE -> Code.NAMESPACE_PROTECTED;
       case MARK_NOT_RAISED -> Code.MARK_NOT_RAISED;
+      case HELD_BY_LEADER -> Code.RANGE_EXHAUSTED;
       case CLOCK_OUT_OF_BOUNDS -> Code.CLOCK_OUT_OF_BOUNDS;
       case TIME_HELD -> Code.TIME_HELD;
       case NO_WORKER_FREE -> Code.WORKERS_EXHAUSTED;

@@ -35,6 +35,11 @@ public sealed interface Result<T> {
     }
   }
 
+  /** Returns whether this is a failure with that code. */
+  default boolean failedWith(Problem.Code code) {
+    return this instanceof Failure<T>(Problem problem) && problem.code() == code;
+  }
+
   /** Returns the value, or throws the problem. */
   default T orThrow() {
     return switch (this) {

@@ -89,6 +89,11 @@ public final class RunningRequest {
     return !changing && isOlderThan(Turns.WAIT_MAX) ? refusing.apply(LATE) : null;
   }
 
+  /** Counts a refusal for overload, and returns it. */
+  public Problem refuse(Problem why) {
+    return refusing.apply(why);
+  }
+
   /** Runs bulk work in a turn of the given tenant or principal, behind its other requests. */
   public <T> T inTurn(Object of, Supplier<T> work) {
     if (changing || holder != null) {

@@ -3,6 +3,7 @@ package io.tidemark.node.service.request;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.Condition;
 
 /**
  * A capacity of which no single holder can take all. Thread-safe.
@@ -15,6 +16,8 @@ public final class Shares {
 
   private final int capacity;
   private final int shareMax;
+  private final BargingLock lock = new BargingLock();
+  private final Condition unused = lock.newCondition();
   private final Map<Object, Integer> held = new HashMap<>();
   private int used;
 
@@ -34,36 +37,42 @@ public final class Shares {
   }
 
   /** Takes an amount if both the capacity and the holder's share allow it. */
-  public synchronized boolean tryAcquire(Object holder, int amount) {
-    if (amount == 0) {
+  public boolean tryAcquire(Object holder, int amount) {
+    try (var _ = lock.hold()) {
+      if (amount == 0) {
+        return true;
+      }
+      int free = capacity - used;
+      int own = held.getOrDefault(holder, 0);
+      if (amount > Math.min(free, shareMax - own) || !allows(own, free)) {
+        return false;
+      }
+      held.put(holder, own + amount);
+      used += amount;
       return true;
     }
-    int free = capacity - used;
-    int own = held.getOrDefault(holder, 0);
-    if (amount > Math.min(free, shareMax - own) || !allows(own, free)) {
-      return false;
-    }
-    held.put(holder, own + amount);
-    used += amount;
-    return true;
   }
 
   /** Returns an amount that the holder has acquired. */
-  public synchronized void release(Object holder, int amount) {
-    held.computeIfPresent(holder, (_, own) -> own == amount ? null : own - amount);
-    used -= amount;
-    if (used == 0) {
-      notifyAll();
+  public void release(Object holder, int amount) {
+    try (var _ = lock.hold()) {
+      held.computeIfPresent(holder, (_, own) -> own == amount ? null : own - amount);
+      used -= amount;
+      if (used == 0) {
+        unused.signalAll();
+      }
     }
   }
 
   /** Waits until everything is released, and returns false on timeout. */
-  public synchronized boolean awaitUnused(long millis) throws InterruptedException {
-    long endNanos = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(millis);
-    while (used > 0 && endNanos - System.nanoTime() > 0) {
-      TimeUnit.NANOSECONDS.timedWait(this, endNanos - System.nanoTime());
+  public boolean awaitUnused(long millis) throws InterruptedException {
+    try (var _ = lock.hold()) {
+      long endNanos = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(millis);
+      while (used > 0 && endNanos - System.nanoTime() > 0) {
+        unused.awaitNanos(endNanos - System.nanoTime());
+      }
+      return used == 0;
     }
-    return used == 0;
   }
 
   /**
@@ -74,8 +83,10 @@ public final class Shares {
     return Math.max(0, capacity() / 4 - used());
   }
 
-  public synchronized int used() {
-    return used;
+  public int used() {
+    try (var _ = lock.hold()) {
+      return used;
+    }
   }
 
   public int capacity() {

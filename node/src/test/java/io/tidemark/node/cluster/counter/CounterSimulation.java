@@ -2,18 +2,14 @@ package io.tidemark.node.cluster.counter;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.tidemark.core.TestCommands;
-import io.tidemark.core.command.Entry;
-import io.tidemark.core.line.LineOutcome;
-import io.tidemark.core.namespace.NamespaceRecord;
+import io.tidemark.core.namespace.Kind;
 import io.tidemark.core.namespace.SequenceMode;
 import io.tidemark.core.namespace.SequenceRule;
 import io.tidemark.core.state.View;
-import io.tidemark.core.value.IdRange;
+import io.tidemark.core.value.FeatureLevel;
 import io.tidemark.core.value.NodeName;
-import io.tidemark.core.value.PeriodLabel;
-import io.tidemark.core.value.TimeWindow;
 import io.tidemark.node.cluster.read.ReadIndexes;
+import io.tidemark.node.cluster.read.Rounds;
 import io.tidemark.node.issue.TestingNode;
 import io.tidemark.node.log.BatchTimer;
 import io.tidemark.node.log.FakeLog;
@@ -22,35 +18,60 @@ import io.tidemark.node.log.StateReader;
 import io.tidemark.node.log.TestingClock;
 import io.tidemark.node.log.TestingTicker;
 import io.tidemark.node.log.counter.CounterCall;
-import io.tidemark.node.log.counter.CounterRequest;
 import io.tidemark.node.log.counter.LeaderCounters;
+import io.tidemark.node.log.counter.OrderedCounters;
+import io.tidemark.store.ScratchTables;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Runs the real rounds, route, confirmation and counters of one, three or five voters over the real
  * core, in one thread. A seed orders all messages, commits and elections. Deposed leaders go on
- * serving until they hear of a later term.
+ * serving until they hear of a later term. {@link CounterCallers} sends the requests.
  */
 final class CounterSimulation {
 
   /** A rule that is broken on purpose. */
   enum Mutant {
-    NONE,
-    NO_CONFIRMATION,
-    CONFIRMED_BEFORE_THE_REQUEST,
-    FORWARDED_VOTE_REUSED,
-    RANGE_USED_AFTER_ITS_MARK_MOVED,
-    RANGE_USED_IN_A_LATER_TERM
+    NONE(""),
+    NO_CONFIRMATION(CounterHistory.OUT_OF_ORDER),
+    CONFIRMED_BEFORE_THE_REQUEST(CounterHistory.OUT_OF_ORDER),
+    FORWARDED_VOTE_REUSED(CounterHistory.OUT_OF_ORDER),
+    RANGE_USED_AFTER_ITS_MARK_MOVED(CounterHistory.OUT_OF_ORDER),
+    RANGE_USED_IN_A_LATER_TERM(CounterHistory.OUT_OF_ORDER),
+    RANGE_USED_BUT_NOT_SHOWN(CounterHistory.OUT_OF_ORDER),
+    READ_IGNORES_THE_RANGE(CounterHistory.OUT_OF_ORDER),
+    RETRY_GETS_ANOTHER_RANGE(CounterHistory.REPEATED),
+    SET_IGNORES_THE_GAP(CounterHistory.EQUAL_SETS),
+    SET_IGNORES_THE_LAST_TAKE(CounterHistory.EQUAL_SETS),
+    SKIP_RECORDED_IN_ANY_TERM(CounterHistory.EQUAL_SETS),
+    STAMP_ISSUED_BELOW_THE_MARK(CounterHistory.OUT_OF_ORDER),
+    STAMP_IGNORED(TimestampCallers.WRONG_TIME);
+
+    /** A part of the message of the violation that it causes. */
+    final String violation;
+
+    Mutant(String violation) {
+      this.violation = violation;
+    }
+  }
+
+  /** What most requests are, until the next election or change of load. */
+  private enum Load {
+    BUSY,
+    QUIET,
+    /** Nothing moves the mark, so it stays at the end of an earlier leader's range. */
+    IDLE
   }
 
   private static final int STEPS = 3_000;
@@ -59,32 +80,43 @@ final class CounterSimulation {
   private final Mutant mutant;
   private final TestingTicker ticker = new TestingTicker();
   private final FakeLog log = new FakeLog(ticker, "n1");
-  private final List<Entry> committed = new ArrayList<>();
+
+  /** What a replica does for each entry of the log. */
+  private final List<Consumer<FakeLog>> committed = new ArrayList<>();
+
   private final List<Runnable> messages = new ArrayList<>();
   private final List<Voter> voters = new ArrayList<>();
   private final TestingNode bystander;
-  private final NamespaceRecord namespace;
-  private final Set<Long> issued = new HashSet<>();
-  private final List<String> violations = new ArrayList<>();
+  private final CounterHistory history = new CounterHistory();
+  private final CounterCallers callers;
+
+  /** Takes the place of the callers if it is not null. */
+  private final @Nullable TimestampCallers timestamps;
+
+  /** Whether the cluster is still below the level of direct increments. */
+  private final boolean upgrading;
+
   private Voter leader;
   private Voter committing;
+  private Load load = Load.BUSY;
 
-  /** No response so far allows a value below this. */
-  private long seen;
-
-  private int takes;
-
-  CounterSimulation(long seed, Mutant mutant) {
+  CounterSimulation(long seed, Mutant mutant, Kind kind) {
     this.random = new Random(seed);
     this.mutant = mutant;
+    upgrading = kind == Kind.SEQUENCE && random.nextInt(6) == 0;
     log.onApplied((entry, _) -> {
-      committed.add(entry);
+      committed.add(replica -> replica.submit(entry, 0));
       if (committing != null) {
         committing.apply(committed.size());
       }
     });
     bystander = new TestingNode("n1", log, ticker, new TestingClock());
-    namespace = bystander.put("orders", SequenceRule.DEFAULT.withMode(SequenceMode.MONOTONIC));
+    var namespace = bystander.put("orders", SequenceRule.DEFAULT.withMode(SequenceMode.MONOTONIC));
+    callers = new CounterCallers(bystander, namespace, messages::add, random, mutant, history);
+    timestamps =
+        kind == Kind.TIMESTAMP
+            ? new TimestampCallers(bystander, messages::add, random, mutant)
+            : null;
     for (int i = List.of(1, 3, 3, 3, 5).get(random.nextInt(5)); i > 0; i--) {
       voters.add(new Voter("v" + i));
     }
@@ -93,40 +125,56 @@ final class CounterSimulation {
     voters.forEach(Voter::hearOfTheLeader);
   }
 
-  /** Returns how many responses had values, or fails at one that is repeated or out of order. */
-  int run() {
-    boolean onlyReads = false;
+  /** Returns how often each path succeeded, or fails at the first wrong response. */
+  Map<CounterHistory.Path, Integer> run() {
+    CounterHistory checked = timestamps == null ? history : timestamps.history;
     for (int step = 0; step < STEPS; step++) {
       int choice = random.nextInt(1_000);
       Voter voter = voters.get(random.nextInt(voters.size()));
-      if (choice < 500) {
+      if (choice < 560) {
         deliver();
-      } else if (choice < 640) {
+      } else if (choice < 700) {
         voter.commit();
-      } else if (choice < 960) {
-        request(voter, onlyReads);
-      } else if (choice < 978) {
+      } else if (choice < 950) {
+        request(voter.rounds);
+      } else if (choice < 972) {
         voter.hearOfTheLeader();
-      } else if (choice < 986) {
+      } else if (choice < 977) {
         elect();
-        onlyReads = random.nextInt(3) == 0;
-      } else if (choice < 989) {
-        reserveThroughTheLog();
-      } else if (choice < 992) {
+        changeLoad();
+      } else if (choice < 980) {
+        changeLoad();
+      } else if (choice < 981) {
+        callers.force();
+      } else if (choice < 983) {
         voter.entries.next(FakeLog.Fate.LOSE_REPLY);
-      } else if (choice < 997) {
-        ticker.advanceMillis(10);
+      } else if (choice < 999) {
+        ticker.advanceMillis(random.nextBoolean() ? 10 : 300);
       } else {
-        ticker.advanceMillis(700_000);
+        ticker.advanceMillis(10_000);
         voter.counters.sweep(voter.term());
       }
-      assertTrue(violations.isEmpty(), violations::toString);
+      assertTrue(checked.violations.isEmpty(), checked.violations::toString);
     }
-    return takes;
+    return checked.successes;
   }
 
+  private void changeLoad() {
+    load =
+        List.of(Load.BUSY, Load.BUSY, Load.BUSY, Load.QUIET, Load.IDLE, Load.IDLE)
+            .get(random.nextInt(6));
+    if (load == Load.BUSY && timestamps == null) {
+      // The leader only reserves ahead after a pause of other moves, and after many requests.
+      ticker.advanceMillis(4_000);
+      for (int i = 0; i < 30; i++) {
+        callers.take(leader.rounds);
+      }
+    }
+  }
+
+  /** Delivers more while many wait, so that a request of many steps can end within a term. */
   private void deliver() {
-    if (!messages.isEmpty()) {
+    for (int i = messages.size() / 4; i >= 0 && !messages.isEmpty(); i--) {
       messages.remove(random.nextInt(messages.size())).run();
     }
   }
@@ -143,62 +191,36 @@ final class CounterSimulation {
     leader = shuffled.getFirst();
     leader.leads = true;
     leader.knownLeader = leader;
+    log.enterTerm(term);
+    committed.add(
+        replica -> replica.enterTerm(mutant == Mutant.RANGE_USED_IN_A_LATER_TERM ? 1 : term));
   }
 
-  private void request(Voter voter, boolean onlyReads) {
-    int choice = random.nextInt(300);
-    CounterRequest request;
-    if (onlyReads || choice < 30) {
-      request = new CounterRequest.Read(namespace.key(), PeriodLabel.NONE);
-    } else if (choice == 30) {
-      request = new CounterRequest.Release(namespace.key(), PeriodLabel.NONE, seen + 2);
+  private void request(OrderedCounters rounds) {
+    int choice = random.nextInt(100);
+    if (timestamps != null) {
+      timestamps.request(rounds, load == Load.IDLE);
+    } else if (upgrading) {
+      if (load == Load.IDLE || choice < 10) {
+        callers.getFromLeader(rounds);
+      } else if (choice < 11) {
+        callers.release(rounds);
+      } else {
+        callers.take(rounds);
+      }
+    } else if (load == Load.BUSY && !callers.seeARange() && random.nextInt(20) > 0) {
+      callers.take(rounds);
+    } else if (choice < (load == Load.IDLE ? 60 : 8)) {
+      callers.get(rounds);
+    } else if (load == Load.IDLE || choice < 20) {
+      callers.setAgain(rounds);
+    } else if (choice < 25) {
+      callers.set(rounds);
+    } else if (choice < (load == Load.QUIET ? 90 : 32)) {
+      callers.incrementDirectly(rounds);
     } else {
-      request =
-          new CounterRequest.Take(
-              namespace.key(),
-              PeriodLabel.NONE,
-              namespace.generation(),
-              TimeWindow.EMPTY,
-              1 + random.nextInt(3));
+      callers.take(rounds);
     }
-    long floor = seen;
-    voter
-        .rounds
-        .submit(request)
-        .thenAccept(response -> response.ifPresent(values -> see(request, values.range(), floor)));
-  }
-
-  private void see(CounterRequest request, IdRange range, long floor) {
-    if (range.first() < floor) {
-      violations.add("%s got %s, although %d was next before".formatted(request, range, floor));
-    }
-    seen = Math.max(seen, range.first());
-    if (request instanceof CounterRequest.Take take) {
-      takes++;
-      if (range.count() != take.count()) {
-        violations.add("%s got %s".formatted(take, range));
-      }
-      issue(range);
-    } else if (request instanceof CounterRequest.Release release
-        && range.first() < release.limit()) {
-      seen = Math.max(seen, range.end());
-    }
-  }
-
-  private void issue(IdRange range) {
-    seen = Math.max(seen, range.end());
-    for (long value = range.first(); value < range.end(); value++) {
-      if (!issued.add(value)) {
-        violations.add(value + " was issued twice");
-      }
-    }
-  }
-
-  private void reserveThroughTheLog() {
-    var command =
-        TestCommands.reserveRange(
-            namespace.name(), namespace.generation(), PeriodLabel.NONE, 1, 1, TimeWindow.EMPTY);
-    issue(((LineOutcome.RangeReserved) bystander.outcomeOf(command)).range());
   }
 
   private final class Voter implements CounterRoute.Member, StateReader {
@@ -208,7 +230,7 @@ final class CounterSimulation {
     final LeaderCounters counters = new LeaderCounters(this, this::term, ticker);
     final CounterRoute route =
         new CounterRoute(this, new ReadIndexes(new Raft()), counters, messages::add);
-    final CounterRounds rounds = new CounterRounds(route::send, ticker);
+    final OrderedCounters rounds = Rounds.ofCounters(route::send, ticker);
     final Map<Voter, Long> firstVotes = new HashMap<>();
     long term;
     boolean leads;
@@ -251,13 +273,21 @@ final class CounterSimulation {
 
     void apply(long index) {
       while (applied < index) {
-        replica.submit(committed.get(applied++), 0);
+        committed.get(applied++).accept(replica);
       }
     }
 
     @Override
     public <R> R read(Function<? super View, R> query) {
-      return replica.store().read(query);
+      boolean hidesRanges = upgrading || mutant == Mutant.RANGE_USED_BUT_NOT_SHOWN;
+      return replica.store().read(view -> query.apply(hidesRanges ? beforeUpgrade(view) : view));
+    }
+
+    private static View beforeUpgrade(View view) {
+      ScratchTables earlier = new ScratchTables(view);
+      earlier.putCluster(
+          TestingNode.withFeatureLevel(view.cluster(), FeatureLevel.DIRECT_INCREMENTS - 1));
+      return earlier;
     }
 
     @Override
@@ -336,7 +366,7 @@ final class CounterSimulation {
       }
 
       @Override
-      public Map<NodeName, CompletableFuture<Long>> askForTerms(long timeoutMillis) {
+      public Map<NodeName, CompletableFuture<Long>> askForTerms() {
         Map<NodeName, CompletableFuture<Long>> terms = new TreeMap<>();
         for (Voter other : voters) {
           if (!other.equals(Voter.this)) {

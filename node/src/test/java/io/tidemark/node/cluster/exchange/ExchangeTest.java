@@ -282,7 +282,8 @@ class ExchangeTest {
           new HistoryReport(
               List.of(
                   new HistoryReport.Sample(16, Map.of("refs", new HistoryReport.Totals(2, -3)))),
-              List.of("n2")),
+              List.of("n2"),
+              true),
           null,
           null,
           false,
@@ -310,7 +311,8 @@ class ExchangeTest {
               new Probe.Skips("3:77", List.of("1:5")),
               null,
               List.of("0123456789abcdef"),
-              null));
+              null,
+              new TreeMap<>()));
     }
 
     @Override

@@ -286,7 +286,8 @@ class PeerIdentityTest {
               null,
               null,
               List.of(),
-              null));
+              null,
+              new TreeMap<>()));
     }
 
     @Override

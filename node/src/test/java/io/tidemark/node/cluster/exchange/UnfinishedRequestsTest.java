@@ -4,6 +4,7 @@ import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.tidemark.core.value.NodeName;
 import io.tidemark.node.cluster.buffer.PeerBuffers;
@@ -26,6 +27,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.stream.Stream;
 import org.apache.ratis.thirdparty.io.grpc.CallOptions;
 import org.apache.ratis.thirdparty.io.grpc.ClientCall;
@@ -82,6 +84,21 @@ final class UnfinishedRequestsTest {
         authority.issued(PeerTlsMode.REQUIRED, N1),
         authority.issued(PeerTlsMode.REQUIRED, new NodeName("n2")),
         authority.issuedForIssuers());
+  }
+
+  /** On Linux, gRPC has the kernel close a connection whose peer reads nothing for too long. */
+  @Test
+  void aPeerThatIsBusyForSecondsKeepsItsConnection() throws IOException {
+    Relay busy = new Relay(serve(new PeerTransport(PeerTls.OFF, InstantSource.system())));
+    busy.listener.setReceiveBufferSize(8192);
+    ExchangeClient member = client(PeerTls.OFF, "n2");
+    Propose.Request request = new Propose.Request("c", entry, 0);
+    var proposal = member.call(N1, busy.address(), PeerRpc.PROPOSE, request, DEADLINE_MILLIS);
+    busy.stalled.join();
+
+    assertThrows(TimeoutException.class, () -> proposal.get(4, TimeUnit.SECONDS));
+    busy.resumed.complete(null);
+    assertArrayEquals(entry, proposal.join().replies());
   }
 
   @Test

@@ -25,8 +25,7 @@ class StaleDiskCheckTest {
   void aNodeKilledBetweenRegisteringAndStoringItsIncarnationIsAccepted() {
     assertEquals(
         Optional.empty(),
-        StaleDiskCheck.refusal(
-            new NodeName("n1"),
+        StaleDiskCheck.finding(
             new ObservedProgress(4, "process-5", 100),
             observations(new ObservedProgress(5, "process-5", 100))));
   }
@@ -43,7 +42,7 @@ class StaleDiskCheckTest {
   }
 
   private static Optional<String> check(ObservedProgress seen) {
-    return StaleDiskCheck.refusal(new NodeName("n1"), OWN, observations(seen));
+    return StaleDiskCheck.finding(OWN, observations(seen));
   }
 
   private static SortedMap<NodeName, ObservedProgress> observations(ObservedProgress seen) {

@@ -24,7 +24,7 @@ final class LeadershipMutantTest {
 
   @ParameterizedTest
   @EnumSource
-  @Tag("slow")
+  @Tag("release")
   void aMutantFailsItsScenario(Mutant mutant, @TempDir Path directory) throws Exception {
     Predicate<String> fails = mutant.edit.load(Fails.class, directory);
     assertTrue(fails.test(mutant.caughtBy.name()), mutant + " passes " + mutant.caughtBy);
@@ -41,7 +41,7 @@ final class LeadershipMutantTest {
     "ARCHIVE_PROBED_ONLY_ONCE, END_OF_AN_OUTAGE_MOVES_NOTHING, a shared condition has moved"
         + " leadership"
   })
-  @Tag("slow")
+  @Tag("release")
   void eachInvariantCatchesAMutant(
       Mutant mutant, Scenario scenario, String violation, @TempDir Path directory)
       throws Exception {

@@ -36,7 +36,7 @@ final class LeadershipSimulationTest {
   /** The cluster has time to react to the first condition. */
   @ParameterizedTest
   @CsvSource({"3, 8000", "3, -8000", "5, 8000", "5, -8000"})
-  @Tag("slow")
+  @Tag("release")
   void noStaggeredPairViolatesAnInvariant(int voters, long delayMillis) {
     checkPairs(voters, delayMillis);
   }

@@ -155,12 +155,14 @@ final class ProgressWatchTest {
     pass(12_000);
     assertEquals("", watch.stall());
     pass(1_000);
-    assertStall("its requests to the leader fail");
+    assertStall("its last leader, n2, responds to no member");
     assertFalse(watch.isLeftBehind());
     peers.responded(
         FakeRaft.N3,
         new MemberHealth(0, true, "", "", 0, Map.of(), Map.of("n2", LinkState.WORKS), "", 0, "", 0),
         1);
+    pass(100);
+    assertStall("its requests to the leader fail; check the firewall");
     assertTrue(watch.isLeftBehind());
     peers.respondedToLarge(FakeRaft.N2);
     pass(100);

@@ -28,8 +28,8 @@ import io.tidemark.node.cluster.peer.MemberChange.Verdict;
 import io.tidemark.node.cluster.process.LiveStores;
 import io.tidemark.node.config.HostPort;
 import io.tidemark.node.config.NodeConfigs;
-import io.tidemark.node.log.ArchiveOutage;
 import io.tidemark.node.log.Submission;
+import io.tidemark.node.log.Undecided;
 import io.tidemark.node.recovery.archive.ArchiveStatus;
 import io.tidemark.node.recovery.archive.Archiver;
 import io.tidemark.node.recovery.archive.restore.ArchiveRestore;
@@ -115,7 +115,7 @@ final class ArchivingClusterTest {
       clientOf(node).goDown();
       Submission held = node.member().submit(node.entry(GATED), 1_500).join();
       String detail = assertInstanceOf(Submission.Unknown.class, held).detail();
-      assertEquals(Problem.Code.ARCHIVE_UNAVAILABLE, ArchiveOutage.codeOf(detail));
+      assertEquals(Problem.Code.ARCHIVE_UNAVAILABLE, Undecided.codeOf(detail));
       assertInstanceOf(Submission.Refused.class, node.submit(GATED).join());
       assertEquals("the store is down", status(node).error());
       assertTrue(status(node).lagMillis() > 1_000);

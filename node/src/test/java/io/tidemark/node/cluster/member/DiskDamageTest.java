@@ -68,7 +68,8 @@ class DiskDamageTest {
           target("replica/snapshots/snapshot\\.\\d+_\\d+", Verdict.REFUSED),
           target("replica/witness", Verdict.REFUSED),
           target("identity", Verdict.REFUSED),
-          target("sightings", Verdict.REFUSED));
+          target("sightings", Verdict.REFUSED),
+          target("disk-history", Verdict.REFUSED));
 
   private static Target target(String path, Verdict verdict) {
     return new Target(path, Pattern.compile(path), verdict);

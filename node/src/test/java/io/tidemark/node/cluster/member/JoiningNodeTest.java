@@ -7,6 +7,7 @@ import io.tidemark.core.value.NodeName;
 import io.tidemark.crypto.MasterKeys;
 import io.tidemark.files.DurableFiles;
 import io.tidemark.node.cluster.exchange.ProbeStore;
+import io.tidemark.node.cluster.start.OlderDiskGuard;
 import io.tidemark.node.cluster.start.PeerProgressStore;
 import io.tidemark.node.cluster.start.RaftStorageFiles;
 import io.tidemark.node.cluster.start.StartExchange;
@@ -35,7 +36,10 @@ final class JoiningNodeTest {
       directory.record(Identity.joining(id, name, new TreeMap<>(cluster.peers), Set.of(), 1));
       LocalNode node = cluster.node(1);
       StartExchange exchange = new StartExchange(node.config, node, MasterKeys.NONE);
-      exchange.open(directory, PeerProgressStore.open(directory.peerProgress()));
+      exchange.open(
+          directory,
+          PeerProgressStore.open(directory.peerProgress()),
+          new OlderDiskGuard(node.config, directory, node.faults::add));
       var response = exchange.probeStore(new ProbeStore.Request(id, null, UUID.randomUUID()));
       assertTrue(String.valueOf(response.join().result().error()).contains("no archive location"));
     }

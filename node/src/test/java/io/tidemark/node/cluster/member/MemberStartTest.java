@@ -355,8 +355,12 @@ class MemberStartTest {
             directory.relativize(file).toString(), Files.getLastModifiedTime(file).toString());
       }
     }
-    // The node that owns a directory in use keeps writing to it.
-    content.keySet().removeIf(name -> name.startsWith("raft") || name.startsWith("sightings"));
+    // The node that owns a directory in use keeps writing to it, and an older copy keeps the
+    // evidence against it.
+    content
+        .keySet()
+        .removeIf(
+            name -> Stream.of("raft", "sightings", "disk-history").anyMatch(name::startsWith));
     return content;
   }
 

@@ -9,10 +9,10 @@ import io.tidemark.core.command.Command;
 import io.tidemark.core.fault.Fault;
 import io.tidemark.core.namespace.Kind;
 import io.tidemark.core.namespace.NamespaceRule;
-import io.tidemark.core.namespace.Precondition;
 import io.tidemark.core.value.LogPosition;
 import io.tidemark.core.value.NamespaceName;
 import io.tidemark.core.value.NodeName;
+import io.tidemark.core.value.Precondition;
 import io.tidemark.node.cluster.exchange.Probe;
 import io.tidemark.node.cluster.start.ProbeRounds;
 import io.tidemark.node.cluster.start.SkipAgreement;
@@ -38,6 +38,7 @@ import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -64,6 +65,7 @@ class SkippedEntryTest {
     restartUntilAllFailed();
     cluster.close();
     for (LocalNode node : cluster.nodes) {
+      releaseStorageLock(node);
       node.faults.clear();
       node.config = NodeConfigs.with(node.config, "limits", NodeLimits.DEFAULT);
     }
@@ -150,7 +152,8 @@ class SkippedEntryTest {
                 new Probe.Skips(null, List.of("1:77")),
                 null,
                 List.of(),
-                null)));
+                null,
+                new TreeMap<>())));
     assertThrows(StartRefusedException.class, () -> agreement.settle(members));
     assertEquals(List.of(), none.skipped());
     new SkipAgreement(new NodeName("n4"), cluster, none, Optional.empty(), 76).settle(members);
@@ -215,6 +218,18 @@ class SkippedEntryTest {
           }
           return cluster.nodes.stream().allMatch(node -> failedAt(node).isPresent());
         });
+  }
+
+  /**
+   * A process that halts loses its locks. In one JVM, a Raft server that halts as it starts may
+   * not.
+   */
+  private static void releaseStorageLock(LocalNode node) throws IOException {
+    try (Stream<Path> groups = Files.list(node.config.dataDir().resolve("raft"))) {
+      for (Path group : groups.filter(Files::isDirectory).toList()) {
+        Files.deleteIfExists(group.resolve("in_use.lock"));
+      }
+    }
   }
 
   private void awaitEqual() {

@@ -22,8 +22,9 @@ import org.junit.jupiter.api.Test;
 final class HistoryComparisonTest {
 
   private final List<Fault> halts = new ArrayList<>();
+  private final List<Long> agreed = new ArrayList<>();
   private final HistoryComparison comparison =
-      new HistoryComparison(new NodeName("n1"), List::of, halts::add);
+      new HistoryComparison(new NodeName("n1"), new Own(), halts::add);
 
   @Test
   void equalHistoriesAreNotReported() {
@@ -75,6 +76,25 @@ final class HistoryComparisonTest {
   }
 
   @Test
+  void aCopyOfADamagedLeaderDoesNotOutvoteTheHealthyVoter() {
+    MemberStatus copy =
+        member(3, Role.VOTER, new HistoryReport(List.of(at(32, 8)), List.of(), true));
+
+    compare(voter(1, at(32, 7)), voter(2, at(32, 8)), copy);
+
+    assertRunningAndDiffersFrom("n2", "n3");
+  }
+
+  @Test
+  void onlyTheAgreementOfAllVotersConfirmsAState() {
+    compare(voter(1, at(32, 7)), voter(2, at(32, 7)), withoutReport(3));
+    compare(voter(1, at(32, 7)), voter(2, at(32, 7)), voter(3, at(32, 8)));
+    compare(voter(1, at(48, 7)), voter(2, at(48, 7)), voter(3, at(48, 7)), listener(4));
+
+    assertEquals(List.of(48L), agreed);
+  }
+
+  @Test
   void listenersDoNotCountTowardsAMajorityButHalt() {
     compare(voter(1, at(32, 7)), listener(2, at(32, 8)), listener(3, at(32, 8)));
     assertRunningAndDiffersFrom("n2", "n3");
@@ -104,6 +124,23 @@ final class HistoryComparisonTest {
     assertRunningAndDiffersFrom();
   }
 
+  private final class Own implements HistoryComparison.OwnState {
+    @Override
+    public List<Sample> samples() {
+      return List.of();
+    }
+
+    @Override
+    public boolean isCopy() {
+      return false;
+    }
+
+    @Override
+    public void allAgreedAt(long index) {
+      agreed.add(index);
+    }
+  }
+
   private void compare(MemberStatus... members) {
     comparison.compare(List.of(members));
   }
@@ -118,11 +155,11 @@ final class HistoryComparisonTest {
   }
 
   private static MemberStatus voter(int number, Sample... samples) {
-    return member(number, Role.VOTER, new HistoryReport(List.of(samples), List.of()));
+    return member(number, Role.VOTER, new HistoryReport(List.of(samples), List.of(), false));
   }
 
   private static MemberStatus listener(int number, Sample... samples) {
-    return member(number, Role.LISTENER, new HistoryReport(List.of(samples), List.of()));
+    return member(number, Role.LISTENER, new HistoryReport(List.of(samples), List.of(), false));
   }
 
   private static MemberStatus withoutReport(int number) {

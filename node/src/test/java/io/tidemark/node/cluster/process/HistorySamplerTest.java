@@ -2,32 +2,55 @@ package io.tidemark.node.cluster.process;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.tidemark.core.ReplicatedState;
 import io.tidemark.core.command.Entry;
 import io.tidemark.core.command.Reply;
-import io.tidemark.core.document.RefRecord;
-import io.tidemark.core.line.GapRecord;
 import io.tidemark.core.state.ClusterRecord;
-import io.tidemark.core.state.IdempotencyIndex;
 import io.tidemark.core.value.LogPosition;
 import io.tidemark.node.cluster.peer.HistoryReport.Sample;
 import io.tidemark.node.cluster.peer.HistoryReport.Totals;
 import io.tidemark.replica.apply.AppliedListener;
-import io.tidemark.store.HistoryTotals;
+import io.tidemark.replica.disk.CopyMarker;
+import io.tidemark.replica.disk.ReplicaDirectory;
+import io.tidemark.store.MemoryStore;
 import io.tidemark.store.TableTotals;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 final class HistorySamplerTest {
 
   private long index;
-  private final HistorySampler sampler =
-      new HistorySampler(
-          new Ignoring(),
-          () ->
-              new HistoryTotals(
-                  index, Map.of(RefRecord.TABLE.tag(), new TableTotals(index, 0, -index))));
+  private HistorySampler sampler;
+
+  @TempDir private Path directory = Path.of("");
+
+  @BeforeEach
+  void start() {
+    sampler =
+        new HistorySampler(
+            new Ignoring(),
+            () -> Map.of("refs", new TableTotals(index, 0, -index)),
+            new CopyMarker(new ReplicaDirectory(directory)));
+    load();
+  }
+
+  private void load() {
+    MemoryStore store = new MemoryStore();
+    sampler.stateReplaced(
+        store.write(tables -> {
+          ReplicatedState.begin(tables, "0".repeat(32));
+          for (long next = 0; next <= index; next++) {
+            ReplicatedState.advance(tables, new LogPosition(1, next));
+          }
+          return tables.cluster();
+        }));
+  }
 
   @Test
   void keepsTheLatestMultipleOfEachInterval() {
@@ -42,24 +65,41 @@ final class HistorySamplerTest {
   }
 
   @Test
-  void aSampleHasTheTotalsAtItsIndexWithoutDerivedTables() {
+  void aSampleHasTheTotalsAtItsIndex() {
     advanceTo(20);
 
-    Map<String, Totals> tables = sampler.samples().getFirst().tables();
-    assertEquals(new Totals(16, -16), tables.get(RefRecord.TABLE.name()));
-    assertEquals(new Totals(0, 0), tables.get(GapRecord.TABLE.name()));
-    assertFalse(tables.containsKey(IdempotencyIndex.REQUESTS.name()));
+    assertEquals(Map.of("refs", new Totals(16, -16)), sampler.samples().getFirst().tables());
   }
 
   @Test
   void installingASnapshotDiscardsEarlierSamples() {
     advanceTo(300);
 
-    sampler.stateReplaced(null);
+    load();
     assertEquals(List.of(), indexes());
 
     advanceTo(304);
     assertEquals(List.of(304L), indexes());
+  }
+
+  @Test
+  void anInstalledStateIsACopyUntilAllVotersAgreeWithIt() {
+    advanceTo(20);
+    assertFalse(sampler.isCopy());
+
+    new CopyMarker(new ReplicaDirectory(directory)).set();
+    load();
+    sampler.allAgreedAt(16);
+    advanceTo(32);
+    assertTrue(sampler.isCopy(), "that agreement was about the former state");
+
+    start();
+    assertTrue(sampler.isCopy());
+
+    sampler.allAgreedAt(32);
+    advanceTo(48);
+    start();
+    assertFalse(sampler.isCopy());
   }
 
   private void advanceTo(long last) {

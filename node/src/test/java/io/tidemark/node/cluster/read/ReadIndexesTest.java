@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import io.tidemark.core.value.NodeName;
+import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -17,7 +18,7 @@ class ReadIndexesTest {
 
   @Test
   void anIndexIsConfirmedOnceAMajorityIsAtNoLaterTerm() {
-    CompletableFuture<Long> index = indexes.confirm(1_000);
+    CompletableFuture<Long> index = indexes.confirm(Map.of());
     assertFalse(index.isDone());
     raft.respond("n3", 5);
     assertEquals(70, index.join());
@@ -25,18 +26,18 @@ class ReadIndexesTest {
 
   @Test
   void aVoterThatIsStillAtAnEarlierTermAlsoConfirms() {
-    CompletableFuture<Long> index = indexes.confirm(1_000);
+    CompletableFuture<Long> index = indexes.confirm(Map.of());
     raft.respond("n2", 4);
     assertEquals(70, index.join());
   }
 
   @Test
   void aDeposedLeaderIsNotConfirmedThoughTheSameIndexWasBefore() {
-    CompletableFuture<Long> before = indexes.confirm(1_000);
+    CompletableFuture<Long> before = indexes.confirm(Map.of());
     raft.respond("n2", 5);
     assertEquals(70, before.join());
 
-    CompletableFuture<Long> after = indexes.confirm(1_000);
+    CompletableFuture<Long> after = indexes.confirm(Map.of());
     raft.respond("n2", 6);
     assertFalse(after.isDone());
     raft.respond("n3", 6);
@@ -45,7 +46,7 @@ class ReadIndexesTest {
 
   @Test
   void silentVotersAndThoseThatDoNotRunRaftConfirmNothing() {
-    CompletableFuture<Long> index = indexes.confirm(1_000);
+    CompletableFuture<Long> index = indexes.confirm(Map.of());
     raft.respond("n2", -1);
     raft.fail("n3");
     assertEquals(ReadIndexes.UNCONFIRMED, index.join());
@@ -53,7 +54,7 @@ class ReadIndexesTest {
 
   @Test
   void theLastResponseCountsEvenIfTheOtherVoterFailedFirst() {
-    CompletableFuture<Long> index = indexes.confirm(1_000);
+    CompletableFuture<Long> index = indexes.confirm(Map.of());
     raft.fail("n2");
     raft.respond("n3", 5);
     assertEquals(70, index.join());
@@ -62,12 +63,12 @@ class ReadIndexesTest {
   @Test
   void aNodeThatDoesNotLeadOrHasNotCommittedInItsTermConfirmsNothing() {
     raft.leaderReady = false;
-    assertEquals(ReadIndexes.UNCONFIRMED, indexes.confirm(1_000).join());
+    assertEquals(ReadIndexes.UNCONFIRMED, indexes.confirm(Map.of()).join());
   }
 
   @Test
   void aTermChangeDuringTheRoundConfirmsNothing() {
-    CompletableFuture<Long> index = indexes.confirm(1_000);
+    CompletableFuture<Long> index = indexes.confirm(Map.of());
     raft.term = 6;
     raft.respond("n2", 5);
     raft.respond("n3", 5);
@@ -75,9 +76,19 @@ class ReadIndexesTest {
   }
 
   @Test
+  void theReadersOwnTermCompletesAMajorityUnlessItIsLater() {
+    assertEquals(70, indexes.confirm(Map.of(new NodeName("n2"), 5L)).getNow(0L));
+
+    CompletableFuture<Long> index = indexes.confirm(Map.of(new NodeName("n2"), 6L));
+    raft.fail("n2");
+    raft.fail("n3");
+    assertEquals(ReadIndexes.UNCONFIRMED, index.join());
+  }
+
+  @Test
   void aSingleVoterIsItsOwnMajority() {
     raft.voters = 1;
-    assertEquals(70, indexes.confirm(1_000).join());
+    assertEquals(70, indexes.confirm(Map.of()).join());
   }
 
   /**
@@ -132,7 +143,7 @@ class ReadIndexesTest {
     }
 
     @Override
-    public SortedMap<NodeName, CompletableFuture<Long>> askForTerms(long timeoutMillis) {
+    public SortedMap<NodeName, CompletableFuture<Long>> askForTerms() {
       inquiries = new TreeMap<>();
       inquiries.put(new NodeName("n2"), new CompletableFuture<>());
       inquiries.put(new NodeName("n3"), new CompletableFuture<>());

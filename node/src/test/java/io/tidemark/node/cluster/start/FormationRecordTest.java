@@ -15,9 +15,13 @@ import io.tidemark.node.config.NodeConfigs;
 import io.tidemark.node.config.RecordPlaces;
 import io.tidemark.node.config.identity.NodeFile;
 import io.tidemark.node.config.identity.StartRefusedException;
+import io.tidemark.node.support.schedule.HungFile;
 import java.io.IOException;
+import java.io.RandomAccessFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -232,6 +236,27 @@ final class FormationRecordTest {
     keep(data);
     assertFalse(Files.exists(state.path()));
     assertMayForm(data);
+  }
+
+  @Test
+  void aRecordWhoseDiskHangsDoesNotStopAStart() throws Exception {
+    Path file = root.resolve("cluster-id");
+    flags.put("cluster_id_file", file.toString());
+    FormationRecord record = record(data);
+    Path pipe = root.resolve("pipe");
+    try (var _ = HungFile.at(pipe)) {
+      Files.createSymbolicLink(file, pipe);
+      assertEquals(
+          Optional.of("the disk of that record doesn't respond"),
+          record.keepWithin(Duration.ofMillis(50), CLUSTER));
+      // The late attempt then finds the record, and writes nothing while the folder is deleted.
+      Path answer = Files.writeString(root.resolve("answer"), CLUSTER);
+      Files.move(answer, file, StandardCopyOption.ATOMIC_MOVE);
+      try (var writer = new RandomAccessFile(pipe.toFile(), "rw")) {
+        writer.writeBytes(CLUSTER);
+      }
+    }
+    assertEquals(Optional.empty(), record.keepWithin(Duration.ofMinutes(1), CLUSTER));
   }
 
   private void keep(Path dataDir) {

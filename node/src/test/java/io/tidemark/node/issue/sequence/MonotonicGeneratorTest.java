@@ -15,6 +15,7 @@ import io.tidemark.core.namespace.NamespaceRecord;
 import io.tidemark.core.namespace.SequenceMode;
 import io.tidemark.core.namespace.SequenceRule;
 import io.tidemark.core.namespace.SequenceRule.RangeSize;
+import io.tidemark.core.value.FeatureLevel;
 import io.tidemark.node.config.Limit;
 import io.tidemark.node.issue.TestingNode;
 import io.tidemark.node.issue.period.PeriodCalendar;
@@ -45,7 +46,11 @@ final class MonotonicGeneratorTest {
   private static MonotonicGenerator generator(
       TestingNode on, NamespaceRecord namespace, SequenceRule rule) {
     return new MonotonicGenerator(
-        namespace, rule, PeriodCalendar.of(rule).orElseThrow(), on.context);
+        namespace,
+        rule,
+        PeriodCalendar.of(rule).orElseThrow(),
+        on.context,
+        new BusyCounters(() -> FeatureLevel.LATEST, on.ticker));
   }
 
   private static SequenceRule endingAt(long max) {

@@ -24,7 +24,7 @@ final class IssuingMutantTest {
 
   @ParameterizedTest
   @EnumSource
-  @Tag("slow")
+  @Tag("release")
   void aMutantBreaksItsInvariant(Mutant mutant, @TempDir Path directory) throws Exception {
     BiPredicate<Long, String> breaks = mutant.edit.load(Breaks.class, directory);
     assertTrue(

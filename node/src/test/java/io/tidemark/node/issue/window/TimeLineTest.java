@@ -299,6 +299,15 @@ final class TimeLineTest {
   }
 
   @Test
+  void aWindowThatWasAbandonedInAJumpServesAgainWhileTimeIsHeld() {
+    line.warmUp();
+    stepAllClocks(100_000 * HOUR);
+    line.abandon();
+    assertNull(generator.tryIssue(1));
+    assertEquals(TestingClock.START_MILLIS, millisOf(id(generator.tryIssue(1))));
+  }
+
+  @Test
   void aHoldDoesNotHideThatAnExtensionWasGranted() {
     node.log.next(Fate.LOSE_REPLY);
     assertNull(generator.tryIssue(1));

@@ -5,18 +5,28 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.tidemark.core.TestCommands;
+import io.tidemark.core.access.TenantLimits;
 import io.tidemark.core.access.TenantRecord;
+import io.tidemark.core.command.Outcome;
+import io.tidemark.core.command.RejectionReason;
+import io.tidemark.core.incarnation.IncarnationCommand;
+import io.tidemark.core.line.LineCommand;
 import io.tidemark.core.line.LineCommand.ReserveRange;
 import io.tidemark.core.line.LineOutcome.RangeReserved;
+import io.tidemark.core.namespace.NamespaceOutcome;
 import io.tidemark.core.namespace.NamespaceRecord;
 import io.tidemark.core.namespace.SequenceMode;
 import io.tidemark.core.namespace.SequenceRule;
 import io.tidemark.core.namespace.SequenceRule.RangeSize;
 import io.tidemark.core.value.IdRange;
 import io.tidemark.core.value.PeriodLabel;
+import io.tidemark.core.value.Precondition;
+import io.tidemark.core.value.TenantId;
 import io.tidemark.core.value.TimeWindow;
 import io.tidemark.node.issue.TestingNode;
 import io.tidemark.node.log.FakeLog;
+import io.tidemark.node.log.Proposal;
+import io.tidemark.node.service.request.RequestContext;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -30,6 +40,7 @@ class LeaderCountersTest {
 
   private final TestingNode node = new TestingNode();
   private long term = 1;
+  private boolean busy = true;
   private final LeaderCounters counters =
       new LeaderCounters(node.log.store()::read, () -> term, node.ticker);
   private NamespaceRecord orders = node.put("orders", MONOTONIC);
@@ -43,10 +54,11 @@ class LeaderCountersTest {
 
   @Test
   void aQuietCounterReservesExactlyWhatIsAsked() {
+    busy = false;
     for (int i = 0; i < 200; i++) {
       assertEquals(new IdRange(1 + 500L * i, 501 + 500L * i, 1), take(500));
       assertEquals(0, ahead());
-      node.ticker.advanceMillis(200);
+      node.ticker.advanceMillis(20);
     }
   }
 
@@ -61,36 +73,68 @@ class LeaderCountersTest {
   }
 
   @Test
-  void tenRequestsASecondMostlyComeFromMemory() {
-    request(100, 100);
-    int before = reservations();
-    request(100, 100);
-    assertTrue(reservations() - before <= 11);
+  void aCounterThatHasCalmedDownUsesUpItsRangeAndThenTakesDirectIncrements() {
+    long mark = becomeBusy();
+    busy = false;
+    assertEquals(RejectionReason.HELD_BY_LEADER, ((Outcome.Rejected) incrementDirectly()).reason());
+
+    take(ahead());
+    assertEquals(mark, take(1).first());
+
+    assertEquals(mark + 1, ((RangeReserved) incrementDirectly()).range().first());
   }
 
   @Test
-  void aMoveOfTheMarkEndsTheRangeAndKeepsTheCounterExactForTenMinutes() {
-    becomeBusy();
+  void afterAMoveOfTheMarkItReservesAnEighthOfTheTimeSince() {
+    request(3_000, 1);
     long ref = reserveThroughTheLog();
-    assertEquals(ref + 1, take(1).first());
-    for (int second = 0; second < 599; second++) {
-      request(10, 100);
-      assertEquals(0, ahead());
-      counters.sweep(term);
+
+    for (int millis = 0; millis < 10_000; millis++) {
+      assertEquals(ref + 1 + millis, take(1).first());
+      assertTrue(ahead() <= millis / 8 + 1, () -> ahead() + " ahead");
+      node.ticker.advanceMillis(1);
     }
-    request(11, 100);
-    becomeBusy();
+
+    int before = reservations();
+    request(5_000, 1);
+    assertTrue(reservations() - before <= 6);
   }
 
   @Test
-  void requestsThroughTheLogDuringATakeoverKeepItExactOnlyBriefly() {
+  void aReservationThatCommitsAfterItsTermServesNothing() {
+    node.log.always(FakeLog.Fate.HOLD);
+    var taken = submit(taking(1));
+
     term++;
-    take(1);
-    reserveThroughTheLog();
-    request(400, 10);
-    assertEquals(0, ahead());
-    request(101, 10);
-    becomeBusy();
+    node.log.releaseAll();
+
+    assertEquals(Optional.empty(), taken.join());
+  }
+
+  @Test
+  void aRangeOutlastsAChangeOfTheDescription() {
+    long next = becomeBusy() - ahead();
+    CounterRequest earlier = taking(1);
+
+    orders = node.put("orders", orders.rule().withDescription("for the shop"));
+
+    assertEquals(next, served(earlier).first());
+    assertEquals(next + 1, take(1).first());
+  }
+
+  @Test
+  void aSkipWithinTheRangeSucceedsOnceAndTheCounterContinuesThere() {
+    long next = becomeBusy() - ahead();
+    var skip = new CounterRequest.Skip(orders.key(), PeriodLabel.NONE, next + 2);
+    var read = new CounterRequest.Read(orders.key(), PeriodLabel.NONE);
+    assertFalse(submit(read).join().orElseThrow().mayFollowRaise());
+
+    assertEquals(new IdRange(next, next + 2, 1), served(skip));
+    assertEquals(0, served(skip).count());
+
+    assertTrue(submit(read).join().orElseThrow().mayFollowRaise());
+    assertEquals(next + 2, take(1).first());
+    assertFalse(submit(read).join().orElseThrow().mayFollowRaise());
   }
 
   @Test
@@ -125,10 +169,18 @@ class LeaderCountersTest {
 
   @Test
   void aRangeEndsForGoodWhileItsTenantIsSuspended() {
+    TenantRecord acme = new TenantRecord(new TenantId("acme"), TenantLimits.NONE, 0, 0, 0, 0);
+    store(acme);
+    var put = TestCommands.putNamespace(orders.name(), orders.rule(), Precondition.none());
+    var created =
+        (Proposal.Decided) node.proposer.propose(put, RequestContext.ofNode(acme.name())).join();
+    orders = ((NamespaceOutcome.NamespacePut) created.outcome()).namespace();
     long mark = becomeBusy();
-    store(TenantRecord.BEGINNING.withSuspended(true));
+
+    store(acme.withSuspended(true));
     assertEquals(Optional.empty(), submit(taking(1)).join());
-    store(TenantRecord.BEGINNING);
+
+    store(acme);
     assertEquals(mark, take(1).first());
   }
 
@@ -148,9 +200,6 @@ class LeaderCountersTest {
     orders = node.put("unbuffered", rule(1_000_000, 1));
     assertEquals(Optional.empty(), submit(taking(1)).join());
     orders = node.put("ranges", SequenceRule.DEFAULT);
-    assertEquals(Optional.empty(), submit(taking(1)).join());
-    orders = node.put("older", MONOTONIC);
-    node.setFeatureLevel(12);
     assertEquals(Optional.empty(), submit(taking(1)).join());
     assertEquals(0, reservations());
   }
@@ -187,7 +236,6 @@ class LeaderCountersTest {
     assertEquals(held, release(held.first() + 1));
     assertEquals(new IdRange(mark, mark, 1), release(held.first() + 1));
     assertEquals(mark, take(1).first());
-    assertEquals(0, ahead());
   }
 
   @Test
@@ -205,7 +253,8 @@ class LeaderCountersTest {
   private void store(TenantRecord tenant) {
     node.log
         .store()
-        .writeOnly(tables -> tables.table(TenantRecord.TABLE).put(orders.tenant(), tenant));
+        .writeOnly(tables -> tables.table(TenantRecord.TABLE).put(tenant.name(), tenant));
+    node.outcomeOf(new IncarnationCommand.ReportClock());
   }
 
   /** Returns the mark, which is then several values ahead. */
@@ -231,6 +280,18 @@ class LeaderCountersTest {
     return ((RangeReserved) node.outcomeOf(command)).range().first();
   }
 
+  private Outcome incrementDirectly() {
+    return node.outcomeOf(
+        new ReserveRange(
+            orders.name(),
+            orders.generation(),
+            PeriodLabel.NONE,
+            1,
+            1,
+            TimeWindow.EMPTY,
+            LineCommand.Route.DIRECT));
+  }
+
   private int reservations() {
     return node.log.submitted(ReserveRange.class).size();
   }
@@ -249,7 +310,7 @@ class LeaderCountersTest {
 
   private CounterRequest taking(long count) {
     return new CounterRequest.Take(
-        orders.key(), PeriodLabel.NONE, orders.generation(), TimeWindow.EMPTY, count);
+        orders.key(), PeriodLabel.NONE, orders.generation(), TimeWindow.EMPTY, count, busy);
   }
 
   private IdRange served(CounterRequest request) {

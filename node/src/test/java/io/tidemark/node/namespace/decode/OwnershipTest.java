@@ -81,7 +81,7 @@ final class OwnershipTest {
   @ParameterizedTest
   @EnumSource(
       value = Kind.class,
-      names = {"UUID7", "UUID4", "ULID", "KSUID", "OBJECTID", "NANOID"})
+      names = {"UUID7", "UUID4", "ULID", "KSUID", "OBJECTID", "NANOID", "TIMESTAMP"})
   void aRefIsFoundWithAndWithoutItsNamespace(Kind kind) {
     node.put("books", NamespaceRule.of(kind));
     String id = issue(byRef("pay-1"));
@@ -175,7 +175,7 @@ final class OwnershipTest {
   @ParameterizedTest
   @EnumSource(
       value = Kind.class,
-      names = {"ULID", "SNOWFLAKE", "SEQUENCE"})
+      names = {"ULID", "SNOWFLAKE", "TIMESTAMP", "SEQUENCE"})
   void anIdOfATransactionFollowsItsState(Kind kind) {
     boolean isSequence = kind == Kind.SEQUENCE;
     node.put(

@@ -3,17 +3,17 @@ package io.tidemark.node.namespace.mark;
 import static io.tidemark.node.issue.TestingNode.problemOf;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assertions.fail;
 
+import io.tidemark.core.line.LineCommand;
 import io.tidemark.core.namespace.NamespaceRecord;
 import io.tidemark.core.namespace.SequenceMode;
 import io.tidemark.core.namespace.SequenceRule;
-import io.tidemark.core.value.IdRange;
 import io.tidemark.core.value.PeriodLabel;
 import io.tidemark.core.value.TimeWindow;
 import io.tidemark.node.cluster.peer.FakePeers;
 import io.tidemark.node.issue.TestingNode;
 import io.tidemark.node.log.counter.CounterRequest;
-import io.tidemark.node.log.counter.CounterValues;
 import io.tidemark.node.log.counter.LeaderCounters;
 import io.tidemark.node.log.counter.OrderedCounters;
 import io.tidemark.node.log.counter.TestCounters;
@@ -22,7 +22,6 @@ import io.tidemark.node.service.request.RequestContext;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -52,14 +51,29 @@ class LeaderRangesTest {
   }
 
   @Test
-  void aRaiseIntoTheRangeGoesPastItOnceAndIsReplayed() {
-    assertEquals(mark + 1, marks.previewRaise(ANYONE, orders.name(), raise(last + 5)).to());
-    assertEquals(last + 1, marks.unissued(orders).orElseThrow().first());
+  void aRaiseIntoTheRangeSkipsExactlyToItsTargetOnceAndIsReplayed() {
+    assertEquals(last + 5, marks.previewRaise(ANYONE, orders.name(), raise(last + 5)).to());
+    assertEquals(last + 1, marks.position(orders).orElseThrow().next());
 
-    assertEquals(mark + 1, marks.raise(ANYONE, orders.name(), raise(last + 5), "key").to());
+    MarkService.Raised raised = marks.raise(ANYONE, orders.name(), raise(last + 5), "key");
+
+    assertEquals(List.of(last + 1, last + 5), List.of(raised.from(), raised.to()));
     assertTrue(marks.raise(ANYONE, orders.name(), raise(last + 5), "key").replayed());
     assertRefused(last + 5);
-    assertEquals(mark + 1, take(1));
+    assertEquals(last + 5, marks.lastRaise(orders, mark).orElseThrow().end());
+    assertEquals(last + 5, take(1));
+    assertEquals(mark, node.highWaterMark(orders));
+  }
+
+  @Test
+  void aRaiseBeyondTheRangeIsOneCommand() {
+    marks = TestingMarks.of(node, new FakePeers(), _ -> fail("the leader was asked"));
+
+    marks.raise(ANYONE, orders.name(), raise(mark + 7), null);
+
+    assertEquals(1, node.log.submitted(LineCommand.RaiseHighWaterMark.class).size());
+    assertEquals(mark + 7, marks.position(orders).orElseThrow().next());
+    assertEquals(mark + 7, take(1));
   }
 
   @Test
@@ -69,64 +83,36 @@ class LeaderRangesTest {
   }
 
   @Test
-  void aRaiseSucceedsAlthoughRequestsOvertakeItAfterItsRelease() {
+  void aRaiseSucceedsAlthoughRequestsOvertakeItsRecord() {
     OrderedCounters overtaking =
         request -> counters.submit(request).whenComplete((_, _) -> take(20));
     marks = TestingMarks.of(node, new FakePeers(), overtaking);
-    assertEquals(mark + 64, marks.raise(ANYONE, orders.name(), raise(last + 5), "key").to());
+    assertEquals(last + 5, marks.raise(ANYONE, orders.name(), raise(last + 5), "key").to());
   }
 
   @Test
-  void aRaiseGoesPastARangeThatANewLeaderHasReservedMeanwhile() {
-    marks = TestingMarks.of(node, new FakePeers(), releasedByAnEarlierLeader());
-
-    assertEquals(mark + 1, marks.raise(ANYONE, orders.name(), raise(last + 5), "key").to());
-    assertEquals(mark + 1, take(1));
-  }
-
-  @Test
-  void continuingAtTheEndOfSuchARangeEndsIt() {
-    marks = TestingMarks.of(node, new FakePeers(), releasedByAnEarlierLeader());
-
-    assertEquals(Long.toString(mark + 1), nextIdAfter(mark - 1));
-    assertEquals(mark + 1, take(1));
-  }
-
-  /** A leader that holds nothing answers up to the first release. */
-  private OrderedCounters releasedByAnEarlierLeader() {
-    AtomicBoolean released = new AtomicBoolean();
-    var nothing = Optional.of(new CounterValues(new IdRange(1, 1, 1), 0));
-    return request ->
-        released.getAndSet(released.get() || request instanceof CounterRequest.Release)
-            ? counters.submit(request)
-            : CompletableFuture.completedFuture(nothing);
+  void continuingAtTheEndOfTheRangeEndsIt() {
+    assertEquals(Long.toString(mark), nextIdAfter(mark - 1));
+    assertEquals(mark, take(1));
   }
 
   @Test
   void continuingAfterTheLastIdChangesNothingAndAfterALaterOneNamesTheTrueNextId() {
     assertEquals(Long.toString(last + 1), nextIdAfter(last));
     assertEquals(last + 1, take(1));
-    assertEquals(Long.toString(mark + 1), nextIdAfter(last + 5));
-    assertEquals(mark + 1, take(1));
+    assertEquals(Long.toString(last + 6), nextIdAfter(last + 5));
+    assertEquals(Long.toString(last + 6), nextIdAfter(last + 5));
+    assertEquals(last + 6, take(1));
   }
 
   @Test
   void resumingAfterAnIdThatTheLeaderWouldStillIssueIsRefused() {
-    marks.resume(ANYONE, orders.name(), List.of(Long.toString(last)), true);
+    marks.resume(ANYONE, orders.name(), List.of(Long.toString(last)), false, true);
 
     List<String> ahead = List.of(Long.toString(last + 1));
     assertEquals(
         Problem.Code.MARK_NOT_RAISED,
-        problemOf(() -> marks.resume(ANYONE, orders.name(), ahead, false)).code());
-  }
-
-  @Test
-  void aReleasedRangeIsReportedUntilTheMarkMoves() {
-    counters.submit(new CounterRequest.Release(orders.key(), PeriodLabel.NONE, mark)).join();
-    assertEquals(last + 1, marks.unissued(orders).orElseThrow().first());
-
-    assertEquals(mark, take(1));
-    assertEquals(Optional.empty(), marks.unissued(orders));
+        problemOf(() -> marks.resume(ANYONE, orders.name(), ahead, false, false)).code());
   }
 
   @Test
@@ -137,7 +123,7 @@ class LeaderRangesTest {
           return CompletableFuture.completedFuture(Optional.empty());
         };
     marks = TestingMarks.of(node, new FakePeers(), silent);
-    assertEquals(Problem.Code.NO_QUORUM, problemOf(() -> marks.unissued(orders)).code());
+    assertEquals(Problem.Code.NO_QUORUM, problemOf(() -> marks.position(orders)).code());
   }
 
   private String nextIdAfter(long id) {
@@ -157,7 +143,7 @@ class LeaderRangesTest {
   private long take(long count) {
     var take =
         new CounterRequest.Take(
-            orders.key(), PeriodLabel.NONE, orders.generation(), TimeWindow.EMPTY, count);
+            orders.key(), PeriodLabel.NONE, orders.generation(), TimeWindow.EMPTY, count, true);
     return counters.submit(take).join().orElseThrow().range().first();
   }
 }

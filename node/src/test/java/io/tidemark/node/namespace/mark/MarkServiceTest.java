@@ -16,6 +16,7 @@ import io.tidemark.core.namespace.RefHold;
 import io.tidemark.core.namespace.RestoreHistory;
 import io.tidemark.core.namespace.SequenceMode;
 import io.tidemark.core.namespace.SequenceRule;
+import io.tidemark.core.namespace.SeriesCounter;
 import io.tidemark.core.restore.RestoreCommand.ResumeMatching;
 import io.tidemark.core.state.EpochFloor;
 import io.tidemark.core.state.OneRow;
@@ -177,7 +178,8 @@ final class MarkServiceTest {
     }
 
     hold();
-    detail = problemOf(() -> marks.resume(CONTEXT, NAME, List.of("V-123456"), true)).detail();
+    detail =
+        problemOf(() -> marks.resume(CONTEXT, NAME, List.of("V-123456"), false, true)).detail();
     assertTrue(detail.contains("raise the mark"), detail);
     assertEquals(9, marks.raise(CONTEXT, NAME, new Raise(Optional.empty(), "", 9, ""), null).to());
   }
@@ -295,13 +297,13 @@ final class MarkServiceTest {
     hold();
     assertEquals(
         Code.MARK_NOT_RAISED,
-        problemOf(() -> marks.resume(CONTEXT, NAME, List.of("INV-0007"), true)).code());
+        problemOf(() -> marks.resume(CONTEXT, NAME, List.of("INV-0007"), false, true)).code());
     assertEquals(
         Code.RULE_INVALID,
-        problemOf(() -> marks.resume(CONTEXT, NAME, List.of("INV-0009", "INV-0010"), false))
+        problemOf(() -> marks.resume(CONTEXT, NAME, List.of("INV-0009", "INV-0010"), false, false))
             .code());
     List<LineEnd> lines = List.of(new LineEnd(null, null, "INV-0011", 12, "INV-0012"));
-    assertEquals(lines, marks.resume(CONTEXT, NAME, List.of("INV-11"), true));
+    assertEquals(lines, marks.resume(CONTEXT, NAME, List.of("INV-11"), false, true));
     assertEquals(
         new Hold(
             true,
@@ -310,12 +312,12 @@ final class MarkServiceTest {
             Optional.empty()),
         page(100, Optional.empty()));
 
-    assertEquals(lines, marks.resume(CONTEXT, NAME, List.of("INV-11"), false));
+    assertEquals(lines, marks.resume(CONTEXT, NAME, List.of("INV-11"), false, false));
     assertFalse(page(100, Optional.empty()).held());
-    assertEquals(lines, marks.resume(CONTEXT, NAME, List.of("INV-11"), false));
+    assertEquals(lines, marks.resume(CONTEXT, NAME, List.of("INV-11"), false, false));
     assertEquals(
         Code.MARK_NOT_RAISED,
-        problemOf(() -> marks.resume(CONTEXT, NAME, List.of("INV-15"), false)).code());
+        problemOf(() -> marks.resume(CONTEXT, NAME, List.of("INV-15"), false, false)).code());
     assertEquals(12, continueAfter("INV-0020").from());
   }
 
@@ -326,7 +328,7 @@ final class MarkServiceTest {
         SequenceRule.DEFAULT
             .withMode(SequenceMode.GAPLESS)
             .withTemplate("{series}/{date:yyyy-MM}/{seq:3}", Reset.YEARLY, "UTC")
-            .withNumbering(new Numbering(0, false, true)));
+            .withNumbering(new Numbering(0, false, SeriesCounter.SHARED)));
     hold();
     String id = "a/%s-02/007".formatted(year);
     assertEquals(
@@ -338,7 +340,7 @@ final class MarkServiceTest {
                 8,
                 "a/%s/008"
                     .formatted(YearMonth.from(node.clock.instant().atOffset(ZoneOffset.UTC))))),
-        marks.resume(CONTEXT, NAME, List.of(id), false));
+        marks.resume(CONTEXT, NAME, List.of(id), false, false));
     assertEquals(8, continueAfter("b/%s-03/009".formatted(year)).from());
   }
 

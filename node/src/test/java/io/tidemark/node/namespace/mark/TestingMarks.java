@@ -23,7 +23,7 @@ public final class TestingMarks {
             entry -> node.log.store().read(view -> Trial.apply(view, entry))),
         peers,
         node.state,
-        new LeaderRanges(counters, node.state, node.leaderTracker),
+        new LeaderRanges(counters, node.leaderTracker, node.state),
         node.context.shares(),
         node.context.disk(),
         node.clock,

@@ -147,6 +147,9 @@ final class IssuedIdSearchTest {
         && switch (reading) {
           case Reading.Stamped id -> id.time().equals(time) && id.node().equals(node);
           case Reading.Snowflake id -> id.time().equals(time) && id.node().equals(node);
+          case Reading.Timestamp id ->
+              id.time().equals(time)
+                  && id.namespaces().contains(new NamespaceName(issued.namespace()));
           case Reading.Random _ -> true;
           case Reading.Respelled _, Reading.Owned _, Reading.Value _ -> false;
         };
@@ -169,7 +172,7 @@ final class IssuedIdSearchTest {
       case TYPEID -> NamespaceRule.of(kind, new Form.Prefixed(any.of("", "user")));
       case UUID7, UUID4 ->
           NamespaceRule.of(kind, new Form.Rendered(any.of(UuidRendering.values())));
-      case ULID, KSUID, NANOID, OBJECTID -> NamespaceRule.of(kind);
+      case ULID, KSUID, NANOID, OBJECTID, TIMESTAMP -> NamespaceRule.of(kind);
       case SNOWFLAKE, SNOWFLAKE53 ->
           any.oneIn(5)
               ? NamespaceRule.of(kind)

@@ -149,7 +149,17 @@ final class SearchServiceTest {
   @ParameterizedTest
   @EnumSource(
       value = Kind.class,
-      names = {"UUID7", "UUID4", "ULID", "KSUID", "OBJECTID", "NANOID", "SNOWFLAKE", "SEQUENCE"})
+      names = {
+        "UUID7",
+        "UUID4",
+        "ULID",
+        "KSUID",
+        "OBJECTID",
+        "NANOID",
+        "SNOWFLAKE",
+        "TIMESTAMP",
+        "SEQUENCE"
+      })
   void documentsOfEveryKindAreFound(Kind kind) {
     node.put(
         "payments", kind == Kind.SEQUENCE ? NamespaceRule.of(GAPLESS) : NamespaceRule.of(kind));

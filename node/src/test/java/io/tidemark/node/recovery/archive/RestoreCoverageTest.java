@@ -14,13 +14,19 @@ import io.tidemark.core.command.Outcome;
 import io.tidemark.core.document.IdempotentCommand;
 import io.tidemark.core.incarnation.IncarnationCommand;
 import io.tidemark.core.line.LineCommand;
+import io.tidemark.core.line.LineKey;
+import io.tidemark.core.line.LineRecord;
+import io.tidemark.core.line.SeriesKey;
+import io.tidemark.core.namespace.Kind;
 import io.tidemark.core.namespace.NamespacePattern;
 import io.tidemark.core.namespace.NamespaceRule;
-import io.tidemark.core.namespace.Precondition;
+import io.tidemark.core.namespace.Numbering;
 import io.tidemark.core.namespace.SequenceMode;
 import io.tidemark.core.namespace.SequenceRule;
+import io.tidemark.core.namespace.SeriesCounter;
 import io.tidemark.core.restore.Restoration;
 import io.tidemark.core.restore.Restoration.NamespaceBounds;
+import io.tidemark.core.series.SeriesCommand;
 import io.tidemark.core.state.ClusterRecord;
 import io.tidemark.core.state.View;
 import io.tidemark.core.value.ClusterSecret;
@@ -32,14 +38,17 @@ import io.tidemark.core.value.Membership;
 import io.tidemark.core.value.NamespaceName;
 import io.tidemark.core.value.NodeName;
 import io.tidemark.core.value.PeriodLabel;
+import io.tidemark.core.value.Precondition;
 import io.tidemark.core.value.TenantId;
 import io.tidemark.core.value.TimeWindow;
 import io.tidemark.node.log.TestCommands;
 import io.tidemark.node.random.Records;
 import io.tidemark.store.MemoryStore;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -84,6 +93,67 @@ final class RestoreCoverageTest {
     assertEquals(
         tooLow,
         withDocuments(5).read(view -> RestoreCoverage.shortfall(view, restored::read)).isPresent());
+  }
+
+  /** The archive has timestamps up to a minute ahead, in a namespace that the backup lacks. */
+  @ParameterizedTest
+  @CsvSource({"0, false", "1, true"})
+  void theFloorMustCoverTimestamps(long valuesBeyond, boolean tooLow) {
+    MemoryStore archived = withDocuments(0);
+    apply(
+        archived,
+        TestCommands.putNamespace(
+            INVOICES, NamespaceRule.of(Kind.TIMESTAMP), new Precondition.None()));
+    apply(archived, new LineCommand.ReserveTimestamps(INVOICES, 1, 0, 1, NOW_MILLIS + 60_000));
+    archived.writeOnly(tables -> {
+      LineKey key = new LineKey(TenantId.DEFAULT, 2, PeriodLabel.NONE);
+      LineRecord line = Objects.requireNonNull(tables.table(LineRecord.TABLE).get(key));
+      tables.table(LineRecord.TABLE).put(key, line.withMark(line.highWaterMark() + valuesBeyond));
+    });
+    MemoryStore restored = withDocuments(0);
+    restored.writeOnly(
+        new Restoration(
+                new UUID(0, 2).toString(),
+                0,
+                10,
+                new Restoration.Cutoff(NOW_MILLIS, 0),
+                null,
+                NamespaceBounds.NONE)
+            ::applyTo);
+
+    assertEquals(
+        tooLow, archived.read(view -> RestoreCoverage.shortfall(view, restored::read)).isPresent());
+  }
+
+  /** The archive has 5 numbers of one series, which is deleted there. */
+  @ParameterizedTest
+  @CsvSource({
+    "UNPRINTED, 2, 2, true",
+    "UNPRINTED, 2, 3, false",
+    "UNPRINTED, 0, 4, true",
+    "UNPRINTED, 0, 5, false",
+    "SEPARATE, 0, 4, true",
+    "SEPARATE, 0, 5, false",
+    ", 0, 4, true",
+    ", 0, 5, false"
+  })
+  void aBoundMustCoverEveryUnprintedSeries(
+      @Nullable SeriesCounter inBackup, int backedUp, long bound, boolean tooLow) {
+    MemoryStore restored = inBackup == null ? withDocuments(0) : withSeries(inBackup, backedUp);
+    restored.writeOnly(
+        new Restoration(
+                new UUID(0, 2).toString(),
+                bound,
+                10,
+                new Restoration.Cutoff(NOW_MILLIS, 0),
+                null,
+                NamespaceBounds.NONE)
+            ::applyTo);
+    MemoryStore archived = withSeries(SeriesCounter.UNPRINTED, 5);
+    apply(archived, new SeriesCommand.Delete(INVOICES, List.of(SeriesKey.hashOf("chat"))));
+
+    assertEquals(
+        tooLow, archived.read(view -> RestoreCoverage.shortfall(view, restored::read)).isPresent());
   }
 
   @Test
@@ -132,6 +202,19 @@ final class RestoreCoverageTest {
                   TimeWindow.EMPTY,
                   false,
                   DocumentDetails.NONE)));
+    }
+    return state;
+  }
+
+  private static MemoryStore withSeries(SeriesCounter counter, int count) {
+    MemoryStore state = withDocuments(0);
+    SequenceRule rule =
+        SequenceRule.DEFAULT
+            .withMode(SequenceMode.MONOTONIC)
+            .withNumbering(new Numbering(0, false, counter));
+    apply(state, TestCommands.putNamespace(INVOICES, NamespaceRule.of(rule), Precondition.none()));
+    if (count > 0) {
+      apply(state, new SeriesCommand.Take(INVOICES, List.of("chat"), count));
     }
     return state;
   }

@@ -20,6 +20,7 @@ import io.tidemark.core.namespace.NamespaceRule;
 import io.tidemark.core.namespace.Numbering;
 import io.tidemark.core.namespace.SequenceMode;
 import io.tidemark.core.namespace.SequenceRule;
+import io.tidemark.core.namespace.SeriesCounter;
 import io.tidemark.core.register.ImportRow;
 import io.tidemark.core.register.Position;
 import io.tidemark.core.register.RegisterCommand;
@@ -315,7 +316,7 @@ final class DocumentServiceTest {
   @Test
   void onASharedCounterASeriesSelectsItsOwnGapsAndThoseOfNoSeries() {
     NamespaceRecord namespace =
-        node.put("invoices", SERIES.withNumbering(new Numbering(0, false, true)));
+        node.put("invoices", SERIES.withNumbering(new Numbering(0, false, SeriesCounter.SHARED)));
     record(namespace, "", 2, "A", "");
     record(namespace, "", 3, "B", "");
     granted(() -> service.cancel(CONTEXT, NAME, "Ar2", ""));

@@ -7,6 +7,7 @@ import io.tidemark.core.namespace.NamespaceRecord;
 import io.tidemark.core.namespace.Numbering;
 import io.tidemark.core.namespace.SequenceMode;
 import io.tidemark.core.namespace.SequenceRule;
+import io.tidemark.core.namespace.SeriesCounter;
 import io.tidemark.core.register.ImportRow;
 import io.tidemark.core.register.RegisterCommand;
 import io.tidemark.core.transaction.IssueScope;
@@ -52,7 +53,7 @@ final class UnrecordedSeriesTest {
             SequenceRule.DEFAULT
                 .withMode(SequenceMode.GAPLESS)
                 .withTemplate("{series}/{seq}", Reset.NONE, "UTC")
-                .withNumbering(new Numbering(0, false, true)));
+                .withNumbering(new Numbering(0, false, SeriesCounter.SHARED)));
     ForeignValue value =
         new ForeignValue(PeriodLabel.NONE, TimeWindow.EMPTY, 3, new DocumentDetails("A", ""));
     node.outcomeOf(

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.tidemark.core.namespace.Numbering;
 import io.tidemark.core.namespace.SequenceMode;
 import io.tidemark.core.namespace.SequenceRule;
+import io.tidemark.core.namespace.SeriesCounter;
 import io.tidemark.core.transaction.TransactionAttempts;
 import io.tidemark.core.value.NamespaceName;
 import io.tidemark.node.issue.IdGenerators;
@@ -75,7 +76,7 @@ final class DateEndTest {
 
   @Test
   void aChronologicalSequenceAcceptsTheRequestAfterADocumentOfTheNextDay() {
-    node.put(NAME.value(), RULE.withNumbering(new Numbering(0, true, false)));
+    node.put(NAME.value(), RULE.withNumbering(new Numbering(0, true, SeriesCounter.SEPARATE)));
     reachMidnight();
     open(new Item(NAME, 1, true, null, ""));
     assertEquals("20260102-2", number("a", true));
@@ -85,7 +86,8 @@ final class DateEndTest {
   @CsvSource({"MONOTONIC,true", "MONOTONIC,false", "RANGE,false"})
   void aPlainRequestIsNotDatedBeforeItsReservation(SequenceMode mode, boolean chronological) {
     node.put(
-        NAME.value(), RULE.withMode(mode).withNumbering(new Numbering(0, chronological, false)));
+        NAME.value(),
+        RULE.withMode(mode).withNumbering(new Numbering(0, chronological, SeriesCounter.SEPARATE)));
     reachMidnight();
     var source = new IssueRequest.Source.OfNamespace(NAME);
     assertEquals(List.of("20260102-1"), issue(new IssueRequest(CONTEXT, source, 1)).ids());

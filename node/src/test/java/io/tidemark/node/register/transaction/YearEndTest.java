@@ -11,13 +11,14 @@ import io.tidemark.core.incarnation.IncarnationCommand;
 import io.tidemark.core.namespace.Closing;
 import io.tidemark.core.namespace.NamespaceRule;
 import io.tidemark.core.namespace.Numbering;
-import io.tidemark.core.namespace.Precondition;
 import io.tidemark.core.namespace.SequenceMode;
 import io.tidemark.core.namespace.SequenceRule;
+import io.tidemark.core.namespace.SeriesCounter;
 import io.tidemark.core.register.ImportRow;
 import io.tidemark.core.time.TimeCommand;
 import io.tidemark.core.transaction.TransactionAttempts;
 import io.tidemark.core.value.NamespaceName;
+import io.tidemark.core.value.Precondition;
 import io.tidemark.node.config.NodeLimits;
 import io.tidemark.node.issue.IdGenerators;
 import io.tidemark.node.issue.IssuingService;
@@ -67,7 +68,7 @@ final class YearEndTest {
           .withMode(SequenceMode.GAPLESS)
           .withTemplate("{date:yyyy}-{seq:1}", Reset.YEARLY, "UTC");
   private static final SequenceRule CHRONOLOGICAL =
-      YEARLY.withNumbering(new Numbering(0, true, false));
+      YEARLY.withNumbering(new Numbering(0, true, SeriesCounter.SEPARATE));
 
   private final TestingNode node = new TestingNode();
   private final ClientCommands commands = new ClientCommands(node.proposer, node.leaderTracker);
@@ -205,7 +206,7 @@ final class YearEndTest {
   @ParameterizedTest
   @ValueSource(strings = {"2026-12-31T23:56:00Z", NEW_YEAR})
   void aMistypedYearIsRefusedWhereverADateIsGiven(String now) {
-    put(YEARLY.withNumbering(new Numbering(10 * DAY, true, false)));
+    put(YEARLY.withNumbering(new Numbering(10 * DAY, true, SeriesCounter.SEPARATE)));
     passUntil(now);
 
     assertRefused(Problem.Code.DATE_OUT_OF_ORDER, "31 days", () -> number("a", "2027-12-31"));

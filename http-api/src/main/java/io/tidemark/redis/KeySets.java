@@ -1,0 +1,182 @@
+package io.tidemark.redis;
+
+import io.tidemark.core.value.NamespaceName;
+import io.tidemark.http.api.namespace.CounterStatus;
+import io.tidemark.http.api.namespace.DeletedCounter;
+import io.tidemark.node.namespace.Consistency;
+import io.tidemark.node.service.Admission;
+import io.tidemark.node.service.request.Problem;
+import io.tidemark.node.service.request.Result;
+import io.tidemark.redis.Counters.Client;
+import io.tidemark.redis.Counters.Login;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
+
+/**
+ * Runs {@code SET}: creates or raises a key, so that its next number follows a value. Thread-safe.
+ */
+final class KeySets {
+
+  private final KeyAccess access;
+  private final Admission admission;
+  private final KeyCreation creation;
+
+  /**
+   * The outcome of {@code SET}.
+   *
+   * @param succeeded whether it created the key or, without {@code NX}, raised it or found it at
+   *     that value
+   */
+  record SetResult(boolean succeeded, CounterStatus stored) {}
+
+  KeySets(KeyAccess access) {
+    this.access = access;
+    this.admission = access.node().admission();
+    this.creation = new KeyCreation(admission);
+  }
+
+  CompletionStage<Result<SetResult>> set(
+      Login login, String requestId, RedisKey key, RedisKeyRequest.Create create) {
+    return access.run(
+        login,
+        requestId,
+        KeyAccess.TO_ISSUE,
+        key,
+        client ->
+            access
+                .homes()
+                .atHome(
+                    client,
+                    key,
+                    KeyAccess.TO_ISSUE,
+                    stored -> setStored(client, stored, create),
+                    (vacant, confirmed) -> setNew(client, vacant, create, confirmed)));
+  }
+
+  private Optional<Result<SetResult>> setNew(
+      Client client, RedisKey key, RedisKeyRequest.Create create, boolean confirmed) {
+    return switch (creation.createNew(client, key, create.last() + 1)) {
+      case Result.Success<CounterStatus>(CounterStatus counter) ->
+          Optional.of(
+              needsRaise(counter, create)
+                  ? new CounterRaise(admission, client, key.name(), create.last()).from(counter)
+                  : setResult(false, counter, create));
+      case Result.Failure<CounterStatus>(Problem problem) ->
+          KeyCreation.unlessOvertaken(problem, confirmed);
+    };
+  }
+
+  private Result<SetResult> setStored(Client client, RedisKey key, RedisKeyRequest.Create create) {
+    NamespaceName name = key.name();
+    CounterRaise raise = new CounterRaise(admission, client, name, create.last());
+    Optional<SetResult> raised = create.ifAbsent() ? Optional.empty() : raise.ifBelow();
+    if (raised.isPresent()) {
+      return Result.of(raised.get());
+    }
+    Function<CounterStatus, Result<SetResult>> ifPresent =
+        counter ->
+            create.ifAbsent() ? Result.of(new SetResult(false, counter)) : raise.from(counter);
+    Function<Function<CounterStatus, Result<SetResult>>, Result<SetResult>> readBack =
+        then ->
+            client.withNamespace(
+                key, Consistency.LINEARIZABLE, then, () -> KeyCreation.deletedNow(name));
+    return client.withNamespace(
+        key,
+        Consistency.LINEARIZABLE,
+        ifPresent,
+        () -> {
+          OptionalLong seed =
+              create.ifAbsent() ? seedAbove(client, name, create.last()) : OptionalLong.empty();
+          Result<Boolean> created =
+              seed.isPresent()
+                  ? creation.createNamespace(client, key, seed.getAsLong(), false)
+                  : createOrRevive(client, key, create, raise);
+          return switch (created) {
+            case Result.Success<Boolean> _ when seed.isPresent() -> readBack.apply(ifPresent);
+            case Result.Success<Boolean>(Boolean frozen) ->
+                readBack.apply(counter ->
+                    needsRaise(counter, create)
+                        ? raise.from(counter)
+                        : setResult(frozen, counter, create));
+            case Result.Failure<Boolean>(Problem problem) ->
+                KeyCreation.isConcurrentCreate(problem)
+                    ? readBack.apply(ifPresent)
+                    : Result.failure(problem);
+          };
+        });
+  }
+
+  /**
+   * Returns the start of a deleted key that was seeded above a value. {@code NX} revives such a key
+   * as it was, and then finds that it exists.
+   */
+  private static OptionalLong seedAbove(Client client, NamespaceName name, long last) {
+    Result<DeletedCounter> deleted = client.login().counters().getDeleted(client, name);
+    if (deleted.failedWith(Problem.Code.NAMESPACE_NOT_FOUND)) {
+      return OptionalLong.empty();
+    }
+    long start = deleted.orThrow().start();
+    return start > last + 1 ? OptionalLong.of(start) : OptionalLong.empty();
+  }
+
+  /** Returns whether a revived key is below the value, or another {@code SET} raised it there. */
+  private static boolean needsRaise(CounterStatus counter, RedisKeyRequest.Create create) {
+    return !create.ifAbsent()
+        && (PlainRule.mark(counter) <= create.last()
+            || (PlainRule.isAt(counter, create.last())
+                && Boolean.TRUE.equals(counter.raisedBySet())));
+  }
+
+  /**
+   * A deleted key that was used keeps its start, so {@code SET} recreates it as {@code INCR} would,
+   * and then raises it. With {@code NX}, a retry between those steps would find the key and lose
+   * the value.
+   */
+  private Result<Boolean> createOrRevive(
+      Client client, RedisKey key, RedisKeyRequest.Create create, CounterRaise raise) {
+    Result<Boolean> created = creation.createNamespace(client, key, create.last() + 1, true);
+    if (create.ifAbsent() || !created.failedWith(Problem.Code.RULE_FROZEN)) {
+      return created;
+    }
+    Result<Boolean> revived =
+        creation.createAtSeed(
+            client,
+            key,
+            deleted -> {
+              if (deleted.highWaterMark() <= create.last()) {
+                raise.requireRoom();
+              }
+            });
+    return revived.failedWith(Problem.Code.RULE_FROZEN) ? created : revived;
+  }
+
+  /**
+   * A key that was deleted, or is in a restored cluster, may continue higher than requested. That
+   * is an error, except for a dated key: in a restored cluster it would fail every day. A new key
+   * that another client has already incremented is no error either.
+   *
+   * <p>A client may take the value of a successful {@code SET key 1} as its own number. So a dated
+   * key that continues higher is reported as created only for the value 0.
+   */
+  private static Result<SetResult> setResult(
+      boolean createdFrozen, CounterStatus created, RedisKeyRequest.Create create) {
+    long mark = PlainRule.mark(created);
+    boolean usedSince = !createdFrozen && created.frozen();
+    boolean higher = mark > create.last();
+    if (PlainRule.isAt(created, create.last())
+        || (higher && (usedSince || (create.expiring() && create.last() == 0)))) {
+      return Result.of(new SetResult(true, created));
+    }
+    if (higher && create.expiring() && create.ifAbsent()) {
+      return Result.of(new SetResult(false, created));
+    }
+    return Result.failure(
+        Problem.refused(
+            Problem.Code.PRECONDITION_FAILED,
+            ("namespace %s exists now, but continues at %d: lower numbers may already have"
+                    + " been issued")
+                .formatted(created.name(), mark)));
+  }
+}
