@@ -13,6 +13,7 @@ from driver import Driver
 from proxy import Action, Fault, Network
 
 EVENTUALLY_SECONDS_MAX = 30
+CLOCK_SLACK_MS = 60_000
 Json = dict[str, Any]
 
 
@@ -36,10 +37,25 @@ class OfflineScenario:
         self._driver = driver
         self._name = "s" + secrets.token_hex(6)
         self._seen: set[str] = set()
-        self._variables: Json = {"name": self._name, "receiver": "http://receiver.invalid/undo"}
+        self._variables: Json = {
+            "name": self._name,
+            "receiver": "http://receiver.invalid/undo",
+            "longest_name": "x" * 255,
+            "most_names": [str(i) for i in range(1000)],
+            "thousand_ones": ["1"] * 1000,
+            "too_many_names": [str(i) for i in range(1001)],
+        }
 
     def run(self, scenario: Json) -> None:
-        self.send({"op": "connect", "fake": True, "urls": [], "deadline_ms": 60_000}, {"ok": None})
+        rules = self._expand(scenario.get("namespaces", {})).items()
+        fake = {
+            "fake": True,
+            "unprinted_series": [
+                name for name, rule in rules if rule.get("series_counter") == "unprinted"
+            ],
+            "timestamps": [name for name, rule in rules if rule["kind"] == "timestamp"],
+        }
+        self.send({"op": "connect", "urls": [], "deadline_ms": 60_000, **fake}, {"ok": None})
         self.repeat([1, 1], [step for step in scenario["steps"] if "faults" not in step])
         following = {"op": "generate_for", "namespace": self._name, "ref": "after the scenario"}
         self.send(following, {"ok": {"id": str(scenario.get("numbers", 0) + 1)}})
@@ -104,6 +120,17 @@ class OfflineScenario:
         assert len(set(ids) - self._seen) == count, f"an ID was issued twice: {ids}"
         self._seen.update(ids)
 
+    def timestamps(self, requests: list[Json]) -> None:
+        """Calls the driver for IDs, which must increase, and carry about the present time."""
+        begun_ms = time.time() * 1000
+        responses = [self._driver.send(request) for request in requests]
+        assert all("ok" in each for each in responses), responses
+        values = [int(id) for each in responses for id in each["ok"]]
+        assert values == sorted(set(values)), f"these don't increase: {values}"
+        for value in values[0], values[-1]:
+            self.send({"op": "time_of", "id": str(value)}, {"ok": value >> 18})
+            assert begun_ms - CLOCK_SLACK_MS < value >> 18 < time.time() * 1000 + CLOCK_SLACK_MS
+
 
 class Scenario(OfflineScenario):
     """Runs against a cluster, and adds the steps that need one."""
@@ -127,6 +154,8 @@ class Scenario(OfflineScenario):
         path = f"/v1/namespaces/{self._name}"
         self.http(f"PUT {path}", {"kind": "sequence", "mode": "gapless"})
         self.http(f"PUT {path}-range", {"kind": "sequence"})
+        for name, rule in self._expand(scenario.get("namespaces", {})).items():
+            self.http(f"PUT /v1/namespaces/{name}", rule)
         self.connect({})
         self.repeat([1, 1], scenario["steps"])
         self.faults([])

@@ -42,7 +42,7 @@ type Document struct {
 type Correction struct {
 	ID        string `json:"id"`
 	Namespace string `json:"namespace"`
-	// State says whether the correction itself was cancelled. Nodes up to 1.3.0 leave it empty.
+	// State says whether the correction itself was cancelled.
 	State DocumentState `json:"state"`
 }
 

@@ -19,6 +19,7 @@ type GenerateRequest struct {
 	// Date is the document date, such as "2026-11-30". It selects the period.
 	Date string `json:"date,omitempty"`
 	// Series is the customer or branch that the template prints as {series}.
+	// For unprinted series, see also [Client.NextInSeries].
 	Series string `json:"series,omitempty"`
 	// Corrects is the ID of the document that this one corrects, as a credit note does.
 	Corrects string `json:"corrects,omitempty"`
@@ -87,8 +88,8 @@ func (c *Client) generate(ctx context.Context, req GenerateRequest) (Generated, 
 		return Generated{}, refused(CodeRequestInvalid, "namespace must not be empty")
 	}
 	// encoding/json would replace the invalid bytes, so two refs could share an ID.
-	if !utf8.ValidString(req.Ref) {
-		return Generated{}, refused(CodeRequestInvalid, "ref %q is not valid UTF-8", req.Ref)
+	if !utf8.ValidString(req.Ref) || !utf8.ValidString(req.Series) {
+		return Generated{}, refused(CodeRequestInvalid, "ref %q or series %q is not valid UTF-8", req.Ref, req.Series)
 	}
 	httpReq := post("/v1/generate", req)
 	httpReq.idempotencyKey = req.IdempotencyKey

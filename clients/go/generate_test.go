@@ -28,6 +28,13 @@ func TestAGaplessSequenceGetsOneKeyForAllAttempts(t *testing.T) {
 	wantEqual(t, keys, []string{"", failure.IdempotencyKey, failure.IdempotencyKey})
 }
 
+func TestNoSeriesIsAnEmptyListAndNeverGetsAnID(t *testing.T) {
+	client, cluster := start(t, ok(`{"ids":["1"]}`))
+	_, err := client.NextInEachSeries(t.Context(), "chat", nil, "")
+	wantFailure(t, err, ErrOutcomeUnknown, CodeNoAnswer)
+	cluster.wantRequests(t, `POST /v1/generate {"namespace":"chat","series":[]}`)
+}
+
 func TestACancelledDocumentIsReported(t *testing.T) {
 	client, _ := start(t, ok(`{"id":"1","state":"cancelled"}`))
 	generated, err := client.GenerateWith(t.Context(), GenerateRequest{Namespace: "invoices", Ref: "a"})
@@ -47,6 +54,9 @@ func TestArgumentsThatEncodingWouldChangeAreNotSent(t *testing.T) {
 	wantInvalid(client.GenerateFor(ctx, "orders", ""))
 	wantInvalid(client.GenerateFor(ctx, "orders", "M\xfcller"))
 	wantInvalid(client.GenerateWith(ctx, GenerateRequest{Namespace: "orders", IdempotencyKey: "a\n"}))
+	wantInvalid(client.GenerateWith(ctx, GenerateRequest{Namespace: "chat", Series: "M\xfcller"}))
+	wantInvalid(client.NextInSeries(ctx, "chat", "M\xfcller", ""))
+	wantInvalid(client.NextInSeries(ctx, "", "a", ""))
 	wantInvalid(client.CancelDocument(ctx, "invoices", "", ""))
 	wantInvalid(client.Commit(ctx, Transaction{}))
 	wantInvalid(client.AcquireLease(ctx, LeaseRequest{}))

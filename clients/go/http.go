@@ -27,7 +27,7 @@ type request struct {
 	path           string
 	body           any
 	idempotencyKey string
-	plain          bool // A request for IDs without a ref or a key.
+	plain          bool // A request for IDs without a ref or a key, or a POST that only reads.
 	unlessShared   bool // A void that spares an attempt which was opened more than once.
 	credential     string
 }

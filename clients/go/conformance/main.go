@@ -35,6 +35,8 @@ type command struct {
 
 	URLs          []string
 	Tokens        []string
+	Names         []string
+	Timestamps    []string
 	Fake          bool
 	Count         int
 	Workers       int
@@ -51,6 +53,8 @@ type command struct {
 	MaxAgeMillis      int    `json:"max_age_ms"`
 	PageSize          int    `json:"page_size"`
 	TTLSeconds        int    `json:"ttl_s"`
+
+	UnprintedSeries []string `json:"unprinted_series"`
 }
 
 type compensation struct {
@@ -133,6 +137,19 @@ func (d *driver) execute(ctx context.Context, cmd command) (any, error) {
 			return nil, err
 		}
 		return object{"id": generated.IDs[0], "cancelled": generated.Cancelled}, nil
+	case "next_in_series":
+		return d.client.NextInSeries(ctx, cmd.Namespace, cmd.Name, cmd.IdempotencyKey)
+	case "next_in_each_series":
+		return d.client.NextInEachSeries(ctx, cmd.Namespace, cmd.Names, cmd.IdempotencyKey)
+	case "last_in_series":
+		return d.lastInSeries(ctx, cmd)
+	case "delete_series":
+		return nil, d.client.DeleteSeries(ctx, cmd.Namespace, cmd.Name)
+	case "peek":
+		return d.client.Peek(ctx, cmd.Namespace)
+	case "time_of":
+		at, err := tidemark.TimeOf(cmd.ID)
+		return at.UnixMilli(), err
 	case "prefetch":
 		return d.prefetch(ctx, cmd)
 	case "transaction":
@@ -183,7 +200,14 @@ func (d *driver) connect(cmd command) (err error) {
 		d.client.CloseIdleConnections()
 	}
 	if cmd.Fake {
-		d.client = tidemarktest.NewFake().Client()
+		fake := tidemarktest.NewFake()
+		for _, namespace := range cmd.UnprintedSeries {
+			fake.WithUnprintedSeries(namespace)
+		}
+		for _, namespace := range cmd.Timestamps {
+			fake.WithTimestamps(namespace)
+		}
+		d.client = fake.Client()
 		return nil
 	}
 	config := tidemark.Config{
@@ -214,6 +238,17 @@ func (d *driver) generate(ctx context.Context, cmd command) (tidemark.Generated,
 		CorrectsNamespace: cmd.CorrectsNamespace,
 		IdempotencyKey:    cmd.IdempotencyKey,
 	})
+}
+
+func (d *driver) lastInSeries(ctx context.Context, cmd command) ([]any, error) {
+	last, err := d.client.LastInSeries(ctx, cmd.Namespace, cmd.Names)
+	numbers := make([]any, len(cmd.Names))
+	for i, name := range cmd.Names {
+		if number, found := last[name]; found {
+			numbers[i] = number
+		}
+	}
+	return numbers, err
 }
 
 func (d *driver) prefetch(ctx context.Context, cmd command) ([]string, error) {

@@ -14,14 +14,16 @@ import (
 
 // A Fake keeps IDs, documents, transactions and leases in memory. It is safe for concurrent use.
 //
-// Every namespace exists and counts "1", "2", ... across all series, except "default", which returns
-// UUIDs. There are no templates, periods or permissions, and few checks of the input. A request that
-// the fake can't serve is refused with [tidemark.CodeUnknownFeature].
+// Every namespace exists and counts "1", "2", ..., except "default", which returns UUIDs. If its
+// first request has a series, each series counts separately, as in "berlin-1". Unprinted series and
+// timestamps must be declared. There are no other templates, and no periods or permissions.
+// A request that the fake can't serve is refused with [tidemark.CodeUnknownFeature].
 type Fake struct {
 	client *tidemark.Client
 
 	mu            sync.Mutex // Held for a whole request.
-	counters      map[string]int
+	kinds         map[string]kind
+	counters      map[line]counter
 	registers     map[string][]*tidemark.Document
 	replays       map[string]replay // By idempotency key.
 	transactions  map[string]*transaction
@@ -33,7 +35,8 @@ type Fake struct {
 // NewFake returns an empty fake. It opens no socket, and needs no closing.
 func NewFake() *Fake {
 	f := &Fake{
-		counters:     map[string]int{},
+		kinds:        map[string]kind{defaultNamespace: uuids},
+		counters:     map[line]counter{},
 		registers:    map[string][]*tidemark.Document{},
 		replays:      map[string]replay{},
 		transactions: map[string]*transaction{},
@@ -56,6 +59,9 @@ func (f *Fake) Client() *tidemark.Client { return f.client }
 func (f *Fake) routes() http.Handler {
 	mux := http.NewServeMux()
 	mux.Handle("POST /v1/generate", serve(f, f.generate))
+	mux.Handle("GET /v1/namespaces/{name}/counter", serve(f, f.readCounter))
+	mux.Handle("POST /v1/namespaces/{name}/series/read", serve(f, f.readSeries))
+	mux.Handle("POST /v1/namespaces/{name}/series/delete", serve(f, f.deleteSeries))
 	mux.Handle("GET /v1/namespaces/{name}/refs/{ref...}", serve(f, f.findDocument))
 	mux.Handle("POST /v1/namespaces/{name}/refs/{ref}/cancel", serve(f, f.cancelDocument))
 	mux.Handle("POST /v1/namespaces/{name}/documents/cancel", serve(f, f.cancelDocument))

@@ -3,6 +3,7 @@ package tidemarktest
 import (
 	"errors"
 	"reflect"
+	"slices"
 	"testing"
 
 	"tidemark.invalid/tidemark"
@@ -42,6 +43,11 @@ func TestTheOnlyFormatIsUUID(t *testing.T) {
 	ctx, client := t.Context(), NewFake().Client()
 	wantEqual(t, len(must(client.Generate(ctx, "default"))), 36)
 	wantEqual(t, code(client.GenerateWith(ctx, tidemark.GenerateRequest{Format: "ulid"})), tidemark.CodeUnknownFeature)
+}
+
+func TestATransactionHasAtMostSixteenItems(t *testing.T) {
+	req := tidemark.TransactionRequest{Reserve: slices.Repeat(order.Reserve, 17)}
+	wantEqual(t, code(NewFake().Client().Begin(t.Context(), req)), tidemark.CodeRequestInvalid)
 }
 
 func TestASecondWorkerDoesNotVoidTheFirst(t *testing.T) {

@@ -4,9 +4,10 @@ import (
 	"cmp"
 	"crypto/rand"
 	"encoding/binary"
+	"encoding/json"
 	"fmt"
 	"net/http"
-	"strconv"
+	"reflect"
 	"time"
 
 	"tidemark.invalid/tidemark"
@@ -14,43 +15,68 @@ import (
 
 const defaultNamespace = "default"
 
-type replay struct {
-	request tidemark.GenerateRequest
-	ids     []string
+type generateRequest struct {
+	tidemark.GenerateRequest
+
+	// Series is a name, or a list of them.
+	Series json.RawMessage `json:"series"`
 }
 
-func (f *Fake) generate(r *http.Request, req tidemark.GenerateRequest) (object, *problem) {
+type replay struct {
+	request generateRequest
+	result  object
+}
+
+func (f *Fake) generate(r *http.Request, req generateRequest) (object, *problem) {
+	req.Count = cmp.Or(req.Count, 1)
+	key := r.Header.Get("Idempotency-Key")
+	if key == "" || req.Ref != "" {
+		return f.issue(req)
+	}
+	if earlier, found := f.replays[key]; found {
+		if !reflect.DeepEqual(earlier.request, req) {
+			return nil, refuse(422, tidemark.CodeIdempotencyKeyReused, "the key was used for another request")
+		}
+		return earlier.result, nil
+	}
+	if f.kinds[req.Namespace] == timestamps && req.Count > 100 {
+		return nil, refuse(422, tidemark.CodeNotRepeatable, "a key covers up to 100 timestamps")
+	}
+	result, failure := f.issue(req)
+	if failure == nil {
+		f.replays[key] = replay{req, result}
+	}
+	return result, failure
+}
+
+func (f *Fake) issue(req generateRequest) (object, *problem) {
 	if req.Format != "" && req.Format != "uuid7" {
 		return nil, unsupported("the format " + req.Format)
 	}
-	req.Count = cmp.Or(req.Count, 1)
+	var names []string
+	if json.Unmarshal(req.Series, &names) == nil {
+		ids, failure := f.nextInEach(req.Namespace, names)
+		return object{"ids": ids}, failure
+	}
 	item := tidemark.Reservation{
 		Namespace:         cmp.Or(req.Namespace, defaultNamespace),
 		Count:             req.Count,
 		Date:              req.Date,
-		Series:            req.Series,
 		Corrects:          req.Corrects,
 		CorrectsNamespace: req.CorrectsNamespace,
 	}
-	if failure := f.validate(item); failure != nil {
+	_ = json.Unmarshal(req.Series, &item.Series) // It fails only if there is none.
+	if failure := f.validate(item, cmp.Or(req.Ref, req.Date, req.Corrects) != ""); failure != nil {
 		return nil, failure
 	}
 	if req.Ref != "" {
 		return f.generateFor(item, req.Ref)
 	}
-	key := r.Header.Get("Idempotency-Key")
-	if earlier, found := f.replays[key]; found {
-		if earlier.request != req {
-			return nil, refuse(422, tidemark.CodeIdempotencyKeyReused, "the key was used for another request")
-		}
-		return object{"ids": earlier.ids}, nil
-	}
 	ids := f.nextIDs(item)
-	for _, id := range ids {
-		f.register(item, id)
-	}
-	if key != "" {
-		f.replays[key] = replay{req, ids}
+	if f.kinds[item.Namespace] != unprintedSeries {
+		for _, id := range ids {
+			f.register(item, id)
+		}
 	}
 	return object{"ids": ids}, nil
 }
@@ -70,7 +96,16 @@ func (f *Fake) generateFor(item tidemark.Reservation, ref string) (object, *prob
 	return object{"id": doc.ID, "state": doc.State}, nil
 }
 
-func (f *Fake) validate(item tidemark.Reservation) *problem {
+func (f *Fake) validate(item tidemark.Reservation, isDocument bool) *problem {
+	if failure := f.validateSeries(line{item.Namespace, item.Series}); failure != nil {
+		return failure
+	}
+	if isDocument && f.kinds[item.Namespace] == unprintedSeries {
+		return refuse(422, tidemark.CodeWrongKind, "unprinted series have no refs, dates or transactions")
+	}
+	if item.Date != "" && f.kinds[item.Namespace] == timestamps {
+		return refuse(422, tidemark.CodeWrongKind, "a timestamp has no date")
+	}
 	if item.Count < 1 || item.Count > 10_000 {
 		return invalid("count must be from 1 to 10,000")
 	}
@@ -87,12 +122,7 @@ func (f *Fake) validate(item tidemark.Reservation) *problem {
 func (f *Fake) nextIDs(item tidemark.Reservation) []string {
 	ids := make([]string, item.Count)
 	for i := range ids {
-		if item.Namespace == defaultNamespace {
-			ids[i] = uuid7()
-		} else {
-			f.counters[item.Namespace]++
-			ids[i] = strconv.Itoa(f.counters[item.Namespace])
-		}
+		ids[i] = f.nextID(line{item.Namespace, item.Series})
 	}
 	return ids
 }

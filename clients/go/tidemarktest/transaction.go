@@ -93,9 +93,12 @@ func (f *Fake) open(r *http.Request, req openRequest) (*transaction, *problem) {
 	if err != nil || ttl <= 0 {
 		return nil, invalid("ttl must be positive")
 	}
+	if len(req.Reserve) > 16 {
+		return nil, invalid("a transaction has at most 16 items")
+	}
 	for i, item := range req.Reserve {
 		item.Count, item.NumberAt = cmp.Or(item.Count, 1), cmp.Or(item.NumberAt, tidemark.NumberAtCommit)
-		if failure := f.validate(item.Reservation); failure != nil {
+		if failure := f.validate(item.Reservation, true); failure != nil {
 			return nil, failure
 		}
 		req.Reserve[i] = item

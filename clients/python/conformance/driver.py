@@ -74,7 +74,9 @@ class Driver:
         await self.connection.aclose()
         self.sources.clear()
         if request.get("fake"):
-            self.client = await enter(self.connection, AsyncFakeClient() if ASYNC else FakeClient())
+            kinds = pick(request, "unprinted_series", "timestamps")
+            fake = AsyncFakeClient(**kinds) if ASYNC else FakeClient(**kinds)
+            self.client = await enter(self.connection, fake)
             return
         create = tidemark.AsyncClient if ASYNC else tidemark.Client
         options = pick(request, "urls", "api_key", "ca_file")
@@ -84,7 +86,7 @@ class Driver:
         self.client = await enter(self.connection, client)
 
     async def generate(self, request: Json) -> Any:
-        options = pick(request, "namespace", "count", "idempotency_key")
+        options = pick(request, "namespace", "count", "series", "idempotency_key")
         if "count" in options:
             return await resolve(self.client.generate_batch(**options))
         return [await resolve(self.client.generate(**options))]
@@ -95,6 +97,27 @@ class Driver:
             options["date"] = dt.date.fromisoformat(request["date"])
         result = await resolve(self.client.generate_with_state(**options))
         return {"id": result.id, "cancelled": result.state is tidemark.DocumentState.CANCELLED}
+
+    async def next_in_series(self, request: Json) -> Any:
+        options = pick(request, "namespace", "idempotency_key")
+        return await resolve(self.client.next_in_series(series=request["name"], **options))
+
+    async def next_in_each_series(self, request: Json) -> Any:
+        options = pick(request, "namespace", "idempotency_key")
+        return await resolve(self.client.next_in_each_series(series=request["names"], **options))
+
+    async def last_in_series(self, request: Json) -> list[str | None]:
+        last = await resolve(self.client.last_in_series(request["namespace"], request["names"]))
+        return [last.get(name) for name in request["names"]]
+
+    async def delete_series(self, request: Json) -> None:
+        await resolve(self.client.delete_series(request["namespace"], request["name"]))
+
+    async def peek(self, request: Json) -> Any:
+        return await resolve(self.client.peek(request["namespace"]))
+
+    async def time_of(self, request: Json) -> int:
+        return round(tidemark.time_of(request["id"]).timestamp() * 1000)
 
     async def prefetch(self, request: Json) -> list[str]:
         name = request["namespace"]

@@ -48,6 +48,22 @@ def test_arguments_that_a_cluster_refuses_are_refused(fake):
         fake.transaction("a", [Reservation("invoices", date=now)])
 
 
+def test_one_name_is_not_taken_for_a_list_of_letters():
+    with pytest.raises(TypeError, match="lists of namespaces"):
+        FakeClient(unprinted_series="chat")
+    with FakeClient(unprinted_series=["chat"]) as fake:
+        with pytest.raises(TypeError, match="list of str"):
+            fake.next_in_each_series("chat", "ann")
+        assert fake.next_in_each_series("chat", (name for name in ["ann", "ann"])) == ["1", "2"]
+        assert fake.last_in_series("chat", ["ann", "a"]) == {"ann": "2"}
+
+
+def test_a_transaction_has_at_most_sixteen_items(fake):
+    order = fake.transaction("a", {f"n{i}": 1 for i in range(17)})
+    with pytest.raises(RefusedError, match="at most 16"), order:
+        pytest.fail("the body ran")
+
+
 def test_an_order_that_is_retried_after_midnight_keeps_its_date(fake):
     first, second = dt.date(2026, 12, 31), dt.date(2027, 1, 1)
     with fake.transaction("a", [Reservation("invoices", date=first)]):

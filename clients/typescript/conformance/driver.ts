@@ -9,6 +9,7 @@ import {
   type IdSource,
   type Lease,
   TidemarkError,
+  timeOf,
   type Transaction,
   verifyWebhook,
   WebhookVerificationError,
@@ -23,6 +24,8 @@ interface Command {
   api_key?: string;
   ca_file?: string;
   fake?: boolean;
+  unprinted_series?: string[];
+  timestamps?: string[];
   tokens?: string[];
   namespace: string;
   count?: number;
@@ -43,6 +46,7 @@ interface Command {
   page_size: number;
   state?: DocumentState;
   name: string;
+  names: string[];
   secret: string;
   headers: Record<string, string>;
   body: string;
@@ -56,21 +60,41 @@ const sources = new Map<string, IdSource>();
 let client: Client;
 
 const operations: Record<string, (command: Command) => unknown> = {
-  connect({ urls, deadline_ms: deadlineMs, api_key: apiKey, ca_file: caFile, fake, tokens }) {
+  connect({
+    urls,
+    deadline_ms: deadlineMs,
+    api_key: apiKey,
+    ca_file: caFile,
+    fake,
+    tokens,
+    ...kinds
+  }) {
     sources.clear();
     const ca = caFile ? readFileSync(caFile) : undefined;
     const access = tokens ? { credentials: inTurn(tokens) } : { apiKey };
-    client = fake ? new FakeClient() : new Client(urls, { deadlineMs, ca, ...access });
+    const declared = { unprintedSeries: kinds.unprinted_series, timestamps: kinds.timestamps };
+    client = fake ? new FakeClient(declared) : new Client(urls, { deadlineMs, ca, ...access });
   },
-  async generate({ namespace, count, idempotency_key: idempotencyKey }) {
-    if (count === undefined) return [await client.generate(namespace, { idempotencyKey })];
-    return client.generateMany(namespace, count, { idempotencyKey });
+  async generate({ namespace, count, series, idempotency_key: idempotencyKey }) {
+    if (count === undefined) return [await client.generate(namespace, { series, idempotencyKey })];
+    return client.generateMany(namespace, count, { series, idempotencyKey });
   },
   async generate_for({ namespace, ref, series, date, corrects, corrects_namespace }) {
     const fields = { series, date, corrects, correctsNamespace: corrects_namespace };
     const { id, state } = await client.generateWithState(namespace, ref, fields);
     return { id, cancelled: state === "cancelled" };
   },
+  next_in_series: ({ namespace, name, idempotency_key: idempotencyKey }) =>
+    client.series(namespace).next(name, { idempotencyKey }),
+  next_in_each_series: ({ namespace, names, idempotency_key: idempotencyKey }) =>
+    client.series(namespace).nextInEach(names, { idempotencyKey }),
+  async last_in_series({ namespace, names }) {
+    const last = await client.series(namespace).last(names);
+    return names.map((name) => last.get(name) ?? null);
+  },
+  delete_series: ({ namespace, name }) => client.series(namespace).delete(name),
+  peek: ({ namespace }) => client.peek(namespace),
+  time_of: ({ id = "" }) => timeOf(id).getTime(),
   async prefetch({ namespace, workers, count = 1, max_age_ms: maxAgeMs, batch_size: batchSize }) {
     const source = sources.get(namespace) ?? client.prefetch(namespace, { maxAgeMs, batchSize });
     sources.set(namespace, source);

@@ -7,9 +7,10 @@ import {
   ROUND_MS_MIN,
 } from "./cluster.js";
 import { type DocumentFields, Documents, type DocumentState, writeFields } from "./documents.js";
-import { hasCode } from "./errors.js";
+import { hasCode, RefusedError } from "./errors.js";
 import { Lease, type LeaseOptions } from "./lease.js";
 import { IdSource, type PrefetchOptions } from "./prefetch.js";
+import { SeriesCounters } from "./series.js";
 import {
   runBlock,
   type Transaction,
@@ -17,7 +18,7 @@ import {
   type TransactionOptions,
   Transactions,
 } from "./transactions.js";
-import { asArray, asRecord, asString, type JsonObject } from "./wire.js";
+import { asArray, asRecord, asString, type JsonObject, segment } from "./wire.js";
 
 export interface RefOptions extends CallOptions, DocumentFields {}
 
@@ -95,6 +96,25 @@ export class Client {
    */
   transaction(options: TransactionOptions, body: TransactionBody): Promise<Transaction> {
     return runBlock(this.#cluster, this.transactions, options, body);
+  }
+
+  /** Returns the counters of a namespace with unprinted series. */
+  series(namespace: string): SeriesCounters {
+    return new SeriesCounters(this.#cluster, namespace);
+  }
+
+  /**
+   * Reads the number that a counter would issue next, without taking it. It is refused with
+   * `wrong_kind` unless the namespace is a `monotonic` sequence without a template, a step or
+   * series, or has the kind `timestamp`.
+   */
+  async peek(namespace: string, options?: CallOptions): Promise<string> {
+    const path = `/v1/namespaces/${segment(namespace)}/counter`;
+    const read = (json: JsonObject) => asRecord<{ name: string; next?: string }>(json, "name");
+    const { next } = await this.#cluster.send({ method: "GET", path, read }, options);
+    if (next) return next;
+    const detail = `${namespace} is not a monotonic sequence without a template, a step or series`;
+    throw new RefusedError({ code: "wrong_kind", detail });
   }
 
   /** Returns the register of a namespace's documents. */

@@ -38,7 +38,7 @@ export interface Call<T> {
   body?: object;
   headers?: Record<string, string>;
   idempotencyKey?: string;
-  /** Whether it is a request for IDs without a ref, which only a key makes durable. */
+  /** Whether it is a POST that only a key makes durable: for IDs without a ref, or a read. */
   plain?: boolean;
   /** Throws if a successful response is malformed. */
   read: (response: JsonObject) => T;

@@ -36,7 +36,7 @@ export interface Document {
   cancelledBy: string | null;
   corrects: string | null;
   correctsNamespace: string | null;
-  /** The documents that correct this one, even cancelled ones. Nodes up to 1.3.0 omit `state`. */
+  /** The documents that correct this one, even cancelled ones. */
   corrections: { id: string; namespace: string; state?: DocumentState }[];
 }
 

@@ -13,6 +13,8 @@ export type {
 export { OutcomeUnknownError, RefusedError, TidemarkError, UnavailableError } from "./errors.js";
 export type { Lease, LeaseOptions } from "./lease.js";
 export type { IdSource, PrefetchOptions } from "./prefetch.js";
+export type { NextOptions, SeriesCounters } from "./series.js";
+export { timeOf } from "./timestamps.js";
 export type {
   Compensation,
   OpenTransaction,

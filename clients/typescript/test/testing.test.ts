@@ -19,6 +19,24 @@ test("each namespace counts, and a key repeats its IDs", async () => {
   assert.match(await client.generate("default"), /^[\da-f-]{36}$/);
 });
 
+test("a series may have any name, but one name is not a list", async () => {
+  const chat = new FakeClient({ unprintedSeries: ["chat"] }).series("chat");
+  await assert.rejects(chat.nextInEach("ann" as unknown as string[]), /array of strings/);
+  assert.deepEqual(await chat.nextInEach(["__proto__", "a_b", "a_b"]), ["1", "1", "2"]);
+  assert.deepEqual(
+    [...(await chat.last(["__proto__", "a_b", "a"]))],
+    [
+      ["__proto__", "1"],
+      ["a_b", "2"],
+    ],
+  );
+});
+
+test("a transaction has at most 16 items", async () => {
+  const reserve = Array.from({ length: 17 }, (_, i) => ({ namespace: `n${i}` }));
+  await assert.rejects(new FakeClient().transaction({ reserve }, succeed), /at most 16/);
+});
+
 test("a cancelled correction is marked at its original", async () => {
   const client = new FakeClient();
   await client.generateFor("invoices", "order");

@@ -12,6 +12,7 @@ from ._errors import (
 from ._leases import AsyncLease, Lease
 from ._models import Document, Generated, Reservation, Reserved, Transaction
 from ._prefetch import AsyncPrefetchedIds, PrefetchedIds
+from ._timestamps import time_of
 from ._transactions import AsyncTransactionBlock, TransactionBlock
 from ._webhooks import InvalidWebhookError, verify_webhook
 
@@ -38,5 +39,6 @@ __all__ = [
     "TransactionBlock",
     "TransactionState",
     "UnavailableError",
+    "time_of",
     "verify_webhook",
 ]

@@ -7,18 +7,17 @@ import re
 import threading
 import uuid
 from collections import defaultdict
-from collections.abc import Iterator
 from dataclasses import dataclass
 from typing import Any
 from urllib.parse import unquote
 
 import httpx
 
+from ._fake_counters import FakeCounters, Json, Refusal
 from ._runtime import Response
 
-Json = dict[str, Any]
-
 _COUNT_MAX = 10_000
+_ITEMS_MAX = 16
 _DOCUMENT_FIELDS = ("ref", "series", "date", "corrects", "corrects_namespace")
 
 
@@ -33,19 +32,13 @@ class RecordedCompensation:
     due: bool = False
 
 
-class _Refusal(Exception):
-    def __init__(self, status: int, code: str, detail: str) -> None:
-        self.status = status
-        self.problem = {"code": code, "detail": detail, "outcome": "refused"}
-
-
 class FakeNode:
     """Serves one request at a time. Its records have the shape of the responses."""
 
-    def __init__(self) -> None:
+    def __init__(self, counters: FakeCounters) -> None:
         self.compensations: list[RecordedCompensation] = []
         self._lock = threading.Lock()
-        self._counters: dict[str, Iterator[int]] = defaultdict(lambda: itertools.count(1))
+        self._counters = counters
         self._documents: dict[str, dict[str, Json]] = defaultdict(dict)
         self._refs: dict[tuple[str, str], Json] = {}
         self._keys: dict[str, tuple[Json, Json]] = {}
@@ -57,7 +50,7 @@ class FakeNode:
         with self._lock:
             try:
                 status, body = 200, self._route(request)
-            except _Refusal as refusal:
+            except Refusal as refusal:
                 status, body = refusal.status, refusal.problem
             return Response(status, httpx.Headers(), json.dumps(body).encode())
 
@@ -68,6 +61,12 @@ class FakeNode:
         match [request.method, *map(unquote, path.split("/")[2:])]:
             case ["POST", "generate"]:
                 return self._generate_for(body) if "ref" in body else self._generate(body, key)
+            case ["GET", "namespaces", name, "counter"]:
+                return self._counters.counter(name)
+            case ["POST", "namespaces", name, "series", "read"]:
+                return self._counters.read(name, body["series"])
+            case ["POST", "namespaces", name, "series", "delete"]:
+                return self._counters.delete(name, body["series"])
             case ["GET", "namespaces", name, "refs", ref]:
                 return self._by_ref(name, ref)
             case ["POST", "namespaces", name, "refs", ref, "cancel"]:
@@ -96,18 +95,22 @@ class FakeNode:
                 return self._release(name, request.url.params["token"])
         raise NotImplementedError(f"the fake doesn't support {request.method} {path}")
 
-    def _check(self, item: Json) -> None:
+    def _check(self, item: Json, is_document: bool) -> None:
+        self._counters.check(item["namespace"], item.get("series", ""))
+        if is_document and self._counters.is_unprinted(item["namespace"]):
+            raise Refusal(422, "wrong_kind", "unprinted series have no refs, dates or transactions")
+        if "date" in item and self._counters.is_timestamp(item["namespace"]):
+            raise Refusal(422, "wrong_kind", "a timestamp has no date")
         if not 1 <= item.get("count", 1) <= _COUNT_MAX:
-            raise _Refusal(422, "request_invalid", f"count must be from 1 to {_COUNT_MAX}")
+            raise Refusal(422, "request_invalid", f"count must be from 1 to {_COUNT_MAX}")
         self._corrected(item)
 
     def _take(self, item: Json) -> list[str]:
-        self._check(item)
-        name = item["namespace"]
-        return [
-            str(uuid.uuid4() if name == "default" else next(self._counters[name]))
-            for _ in range(item.get("count", 1))
-        ]
+        name, series = item["namespace"], item.get("series", "")
+        if isinstance(series, list):
+            return self._counters.next_in_each(name, series)
+        self._check(item, is_document=not item.keys().isdisjoint({"ref", "date", "corrects"}))
+        return [self._counters.next(name, series) for _ in range(item.get("count", 1))]
 
     def _corrected(self, item: Json) -> Json | None:
         name = item.get("corrects_namespace") or item["namespace"]
@@ -132,12 +135,15 @@ class FakeNode:
         if not key:
             return {"ids": self._take(body)}
         if key not in self._keys:
+            if self._counters.is_timestamp(body["namespace"]) and body.get("count", 1) > 100:
+                raise Refusal(422, "not_repeatable", "a key covers up to 100 timestamps")
             ids = self._take(body)
-            self._register(body, ids)
+            if not self._counters.is_unprinted(body["namespace"]):
+                self._register(body, ids)
             self._keys[key] = body, {"ids": ids}
         first, response = self._keys[key]
         if first != body:
-            raise _Refusal(422, "idempotency_key_reused", "the key belongs to another request")
+            raise Refusal(422, "idempotency_key_reused", "the key belongs to another request")
         return response
 
     def _generate_for(self, body: Json) -> Json:
@@ -147,23 +153,23 @@ class FakeNode:
             self._register(body, ids)
             self._refs[name, ref] = self._by_id(name, ids[0])
         if not _repeats(self._refs[name, ref], body, "series"):
-            raise _Refusal(409, "ref_conflict", f"{ref} has another series or corrects another ID")
+            raise Refusal(409, "ref_conflict", f"{ref} has another series or corrects another ID")
         return self._refs[name, ref]
 
     def _by_ref(self, name: str, ref: str) -> Json:
         if (name, ref) not in self._refs:
-            raise _Refusal(404, "ref_not_found", f"{name} has no ref {ref}")
+            raise Refusal(404, "ref_not_found", f"{name} has no ref {ref}")
         return self._refs[name, ref]
 
     def _by_id(self, name: str, id: str) -> Json:
         if id not in self._documents[name]:
-            raise _Refusal(404, "document_not_found", f"{name} has no document {id}")
+            raise Refusal(404, "document_not_found", f"{name} has no document {id}")
         return self._documents[name][id]
 
     def _cancel_document(self, document: Json, body: Json) -> Json:
         if id := document["transaction"]:
             if sum(len(item["ids"]) for item in self._transactions[id]["reserved"]) > 1:
-                raise _Refusal(409, "part_of_transaction", f"cancel transaction {id} instead")
+                raise Refusal(409, "part_of_transaction", f"cancel transaction {id} instead")
             self._cancel(id, body)
         _mark_cancelled(document, body)
         return document
@@ -182,7 +188,7 @@ class FakeNode:
     def _open(self, id: str, body: Json) -> Json:
         if not re.fullmatch(r"[A-Za-z0-9._-]{1,64}", id):
             detail = "a transaction's ID has 1 to 64 letters, digits, dots, dashes or underscores"
-            raise _Refusal(422, "request_invalid", detail)
+            raise Refusal(422, "request_invalid", detail)
         items: list[Json] = body.get("reserve", [])
         if existing := self._transactions.get(id):
             first = existing.get("requested", items)
@@ -190,11 +196,13 @@ class FakeNode:
                 _repeats(old, new, "namespace", "count", "number_at", "series")
                 for old, new in zip(first, items, strict=True)
             ):
-                raise _Refusal(422, "idempotency_key_reused", f"{id} has other reservations")
+                raise Refusal(422, "idempotency_key_reused", f"{id} has other reservations")
             existing["shared"] = True
             return existing
+        if len(items) > _ITEMS_MAX:
+            raise Refusal(422, "request_invalid", f"a transaction has at most {_ITEMS_MAX} items")
         for item in items:
-            self._check(item)
+            self._check(item, is_document=True)
         self._transactions[id] = {
             "id": id,
             "state": "open",
@@ -212,11 +220,11 @@ class FakeNode:
         """Returns the transaction, which must be in one of `states` if any are given."""
         found = self._transactions.get(id)
         if found is None:
-            raise _Refusal(404, "transaction_not_found", f"there is no transaction {id}")
+            raise Refusal(404, "transaction_not_found", f"there is no transaction {id}")
         if body.get("attempt") not in (None, found.get("attempt")):
-            raise _Refusal(409, "transaction_ended", f"that attempt of {id} has ended")
+            raise Refusal(409, "transaction_ended", f"that attempt of {id} has ended")
         if states and found["state"] not in states:
-            raise _Refusal(409, "transaction_ended", f"transaction {id} is {found['state']}")
+            raise Refusal(409, "transaction_ended", f"transaction {id} is {found['state']}")
         return found
 
     def _commit(self, id: str, body: Json) -> Json:
@@ -258,7 +266,7 @@ class FakeNode:
     def _acquire(self, name: str, body: Json) -> Json:
         lease = self._leases.setdefault(name, {**body, "token": str(next(self._tokens))})
         if lease["holder"] != body["holder"]:
-            raise _Refusal(409, "lease_held", f"lease {name} has another holder")
+            raise Refusal(409, "lease_held", f"lease {name} has another holder")
         return {**lease, "ttl_remaining_millis": 1000 * int(body["ttl"][:-1])}
 
     def _release(self, name: str, token: str) -> Json:

@@ -3,13 +3,14 @@
 import datetime as dt
 import time
 import uuid
-from collections.abc import AsyncGenerator
+from collections.abc import AsyncGenerator, Iterable
 from dataclasses import replace
+from functools import partial
 
 from . import _wire as wire
 from ._cluster import Cluster
 from ._enums import DocumentState, ErrorCode
-from ._errors import TidemarkError
+from ._errors import RefusedError, TidemarkError
 from ._models import Document, Generated, Transaction
 from ._transactions import end_transaction
 
@@ -103,6 +104,56 @@ class Operations:
             corrects_namespace=corrects_namespace,
         )
         return await self._cluster.call(wire.Request("POST", "/v1/generate", body), wire.generated)
+
+    async def next_in_series(
+        self, namespace: str, series: str, *, idempotency_key: str | None = None
+    ) -> str:
+        """Takes the next number of an unprinted series. See `next_in_each_series`."""
+        ids = await self.next_in_each_series(namespace, [series], idempotency_key=idempotency_key)
+        return ids[0]
+
+    async def next_in_each_series(
+        self, namespace: str, series: Iterable[str], *, idempotency_key: str | None = None
+    ) -> list[str]:
+        """Takes the next number of up to 1,000 unprinted series, all or none, in the same order.
+
+        The same `idempotency_key` returns the same numbers for a day. It is random by default, so
+        retries skip none. If the outcome is unknown, repeat the call with the error's key.
+        """
+        names = wire.series_names(series)
+        key = str(uuid.uuid4()) if idempotency_key is None else idempotency_key
+        body = wire.series_body(names, namespace=wire.text(namespace))
+        request = wire.Request("POST", "/v1/generate", body, key)
+        return await self._cluster.call(request, partial(wire.ids_of_series, names))
+
+    async def last_in_series(self, namespace: str, series: Iterable[str]) -> dict[str, str]:
+        """Reads the last numbers of up to 1,000 unprinted series at one moment, by name.
+
+        A series that has issued nothing or is deleted has no entry.
+        """
+        names = wire.series_names(series)
+        path = wire.path("/v1/namespaces/{}/series/read", namespace)
+        request = wire.Request("POST", path, wire.series_body(names), plain=True)
+        return await self._cluster.call(request, partial(wire.last_of_series, names))
+
+    async def delete_series(self, namespace: str, series: str) -> None:
+        """Erases the name of an unprinted series, if it exists. If used again, it continues."""
+        # In a path, a proxy could resolve a name such as "..", and would log it.
+        path = wire.path("/v1/namespaces/{}/series/delete", namespace)
+        request = wire.Request("POST", path, wire.series_body(wire.series_names([series])))
+        await self._cluster.call(request, lambda response: response["deleted"])
+
+    async def peek(self, namespace: str) -> str:
+        """Reads the number that a counter would issue next, without taking it.
+
+        It is refused with `wrong_kind` unless the namespace is a `monotonic` sequence without a
+        template, a step or series, or has the kind `timestamp`.
+        """
+        request = wire.Request("GET", wire.path("/v1/namespaces/{}/counter", namespace))
+        if value := await self._cluster.call(request, wire.next_of_counter):
+            return value
+        detail = f"{namespace} is not a monotonic sequence without a template, a step or series"
+        raise RefusedError(ErrorCode.WRONG_KIND, detail)
 
     async def find_transaction(self, id: str) -> Transaction | None:
         """Looks up a transaction."""

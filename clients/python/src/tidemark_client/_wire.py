@@ -3,7 +3,7 @@
 import datetime as dt
 import json
 import re
-from collections.abc import Mapping
+from collections.abc import Iterable, Mapping
 from dataclasses import dataclass, field
 from typing import Any
 from urllib.parse import quote, urlencode
@@ -25,7 +25,7 @@ class Request:
     path: str
     body: bytes | None = None
     idempotency_key: str | None = None
-    plain: bool = False  # A request for IDs without a ref.
+    plain: bool = False  # A request for IDs without a ref, or a POST that only reads.
     headers: Mapping[str, str] = field(default_factory=dict)
 
     @property
@@ -63,6 +63,17 @@ def fields(values: Json) -> Json:
 
 def body(**values: object) -> bytes:
     return json.dumps(fields(values), ensure_ascii=False, allow_nan=False).encode()
+
+
+def series_names(values: Iterable[str]) -> list[str]:
+    names = list(values)
+    if isinstance(values, str) or not all(isinstance(name, str) for name in names):
+        raise TypeError("series must be a list of str")
+    return names
+
+
+def series_body(names: list[str], **values: str) -> bytes:
+    return json.dumps({**values, "series": names}, ensure_ascii=False).encode()
 
 
 def query(values: Json) -> str:
@@ -105,6 +116,20 @@ def _instant(value: str | None) -> dt.datetime | None:
 
 def ids(response: Json) -> list[str]:
     return list(_texts(response.get("ids") or [response["id"]]))
+
+
+def ids_of_series(names: list[str], response: Json) -> list[str]:
+    return [id for _, id in zip(names, ids(response), strict=True)]
+
+
+def last_of_series(names: list[str], response: Json) -> dict[str, str]:
+    pairs = zip(names, response["series"], strict=True)
+    return {name: text(each["last"]) for name, each in pairs if each.get("last") is not None}
+
+
+def next_of_counter(response: Json) -> str | None:
+    text(response["name"])
+    return None if response.get("next") is None else text(response["next"])
 
 
 def generated(response: Json) -> Generated:

@@ -1,12 +1,14 @@
 """Clients for an application's tests. They keep their state in memory and use no network."""
 
 import ssl
+from collections.abc import Iterable
 from concurrent.futures import Future
 
 import httpx
 
 from ._client import AsyncClient, Client
 from ._cluster import Cluster
+from ._fake_counters import FakeCounters
 from ._fake_node import FakeNode, RecordedCompensation
 from ._operations import Operations
 from ._runtime import AsyncioRuntime, ThreadRuntime, Work
@@ -18,8 +20,8 @@ _DEADLINE_SECONDS = 10
 
 
 class _InMemory:
-    def __init__(self) -> None:
-        self.node = FakeNode()
+    def __init__(self, counters: FakeCounters) -> None:
+        self.node = FakeNode(counters)
 
     def send(self, request: httpx.Request, patience: float, seconds: float) -> Work:
         work = Work()
@@ -29,14 +31,14 @@ class _InMemory:
 
 
 class _ThreadRuntime(_InMemory, ThreadRuntime):
-    def __init__(self) -> None:
-        _InMemory.__init__(self)
+    def __init__(self, counters: FakeCounters) -> None:
+        _InMemory.__init__(self, counters)
         ThreadRuntime.__init__(self, ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT))
 
 
 class _AsyncioRuntime(_InMemory, AsyncioRuntime):
-    def __init__(self) -> None:
-        _InMemory.__init__(self)
+    def __init__(self, counters: FakeCounters) -> None:
+        _InMemory.__init__(self, counters)
         AsyncioRuntime.__init__(self, ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT))
 
 
@@ -44,14 +46,21 @@ class FakeClient(Client):
     """A `Client` with an empty cluster of its own.
 
     Every namespace exists and counts "1", "2", ..., except `default`, which returns UUIDs.
-    There are no templates, periods, permissions or limits, and nothing expires.
+    If its first request has a series, each series counts separately, as in "berlin-1".
+    There are no other templates, no periods, permissions or quotas, and nothing expires.
+
+    Args:
+        unprinted_series: the namespaces that have unprinted series.
+        timestamps: the namespaces of the kind `timestamp`.
 
     Attributes:
         compensations: the webhooks that were registered, in order. None is ever sent.
     """
 
-    def __init__(self) -> None:
-        runtime = _ThreadRuntime()
+    def __init__(
+        self, *, unprinted_series: Iterable[str] = (), timestamps: Iterable[str] = ()
+    ) -> None:
+        runtime = _ThreadRuntime(FakeCounters(unprinted_series, timestamps))
         self.compensations = runtime.node.compensations
         self._cluster = Cluster(runtime, _URL, None, _DEADLINE_SECONDS)
         self._operations = Operations(self._cluster)
@@ -63,8 +72,10 @@ class FakeClient(Client):
 class AsyncFakeClient(AsyncClient):
     """`FakeClient` for asyncio."""
 
-    def __init__(self) -> None:
-        runtime = _AsyncioRuntime()
+    def __init__(
+        self, *, unprinted_series: Iterable[str] = (), timestamps: Iterable[str] = ()
+    ) -> None:
+        runtime = _AsyncioRuntime(FakeCounters(unprinted_series, timestamps))
         self.compensations = runtime.node.compensations
         self._cluster = Cluster(runtime, _URL, None, _DEADLINE_SECONDS)
 

@@ -1,16 +1,25 @@
 import { randomUUID } from "node:crypto";
 import { isDeepStrictEqual } from "node:util";
+import { asArray, asString } from "../wire.js";
+import type { FakeCounters } from "./counters.js";
 import { type Body, Refusal, ttlMs, unsupported } from "./protocol.js";
 import { FakeRegister } from "./register.js";
 import { FakeTransactions } from "./transactions.js";
 
 /** Serves the client's requests from memory. Responses use camel case, which the client accepts. */
 export class FakeNode {
-  readonly #register = new FakeRegister();
-  readonly transactions = new FakeTransactions(this.#register);
+  readonly #counters: FakeCounters;
+  readonly #register: FakeRegister;
+  readonly transactions: FakeTransactions;
   readonly #results = new Map<string, { body: Body; result: unknown }>();
   readonly #leases = new Map<string, { holder: string; token: string; end: number }>();
   #lastToken = 0;
+
+  constructor(counters: FakeCounters) {
+    this.#counters = counters;
+    this.#register = new FakeRegister(counters);
+    this.transactions = new FakeTransactions(this.#register);
+  }
 
   readonly fetch: typeof fetch = (input, { method = "GET", headers, body } = {}) => {
     const url = input instanceof Request ? input.url : input;
@@ -39,6 +48,12 @@ export class FakeNode {
       case "POST generate":
         if (key === null) return register.generate(body, false);
         return this.#once(`generate ${key}`, body, () => register.generate(body, true));
+      case "GET namespaces/*/counter":
+        return this.#counters.counter(name);
+      case "POST namespaces/*/series/read":
+        return this.#counters.read(name, asArray(body.series).map(asString));
+      case "POST namespaces/*/series/delete":
+        return this.#counters.delete(name, asArray(body.series).map(asString));
       case "GET namespaces/*/refs/*":
         return register.byRef(name, ref);
       case "POST namespaces/*/refs/*/cancel":

@@ -1,14 +1,20 @@
-import { randomUUID } from "node:crypto";
 import type { Document } from "../documents.js";
+import type { FakeCounters } from "./counters.js";
 import { type Body, checkRange, type Item, Refusal, timestamp, unsupported } from "./protocol.js";
 
-/** The counters and documents of all namespaces. */
+/** The documents of all namespaces. */
 export class FakeRegister {
-  readonly #namespaces = new Map<string, { last: number; documents: Document[] }>();
+  readonly #counters: FakeCounters;
+  readonly #namespaces = new Map<string, { documents: Document[] }>();
+
+  constructor(counters: FakeCounters) {
+    this.#counters = counters;
+  }
 
   /** As in a gapless sequence, IDs for an idempotency key are documents. */
   generate(body: Body, keyed: boolean): object {
     const { namespace, ref, count } = body;
+    if (Array.isArray(body.series)) return this.#counters.nextInEach(namespace, body.series);
     const known = ref === undefined ? undefined : this.#withRef(namespace, ref);
     if (known) {
       const corrects = body.corrects ?? known.corrects;
@@ -17,21 +23,30 @@ export class FakeRegister {
       }
       return { id: known.id, state: known.state };
     }
-    this.check(body, 10_000);
+    this.check(body, 10_000, Boolean(ref ?? body.date ?? body.corrects));
+    if (keyed && this.#counters.isTimestamp(namespace) && (count ?? 1) > 100) {
+      throw new Refusal(422, "not_repeatable", "a key covers up to 100 timestamps");
+    }
     const ids = this.take(body);
-    if (ref !== undefined || keyed) this.record(body, ids, ref ?? null, null);
+    const recorded = ref !== undefined || (keyed && !this.#counters.isUnprinted(namespace));
+    if (recorded) this.record(body, ids, ref ?? null, null);
     return count === undefined ? { id: ids[0] } : { ids };
   }
 
-  check(item: Item, countMax: number): void {
+  check(item: Item, countMax: number, isDocument: boolean): void {
+    this.#counters.check(item.namespace, item.series ?? "");
+    if (isDocument && this.#counters.isUnprinted(item.namespace)) {
+      throw new Refusal(422, "wrong_kind", "unprinted series have no refs, dates or transactions");
+    }
+    if (item.date && this.#counters.isTimestamp(item.namespace)) {
+      throw new Refusal(422, "wrong_kind", "a timestamp has no date");
+    }
     checkRange("count", item.count ?? 1, countMax);
     this.#corrected(item);
   }
 
-  take({ namespace, count = 1 }: Item): string[] {
-    const counter = this.#namespace(namespace);
-    const next = () => (namespace === "default" ? randomUUID() : String(++counter.last));
-    return Array.from({ length: count }, next);
+  take({ namespace, series, count = 1 }: Item): string[] {
+    return Array.from({ length: count }, () => this.#counters.next(namespace, series ?? ""));
   }
 
   record(item: Item, ids: string[], ref: string | null, transaction: string | null): Document[] {
@@ -105,7 +120,7 @@ export class FakeRegister {
   }
 
   #namespace(name: string) {
-    const namespace = this.#namespaces.get(name) ?? { last: 0, documents: [] };
+    const namespace = this.#namespaces.get(name) ?? { documents: [] };
     this.#namespaces.set(name, namespace);
     return namespace;
   }

@@ -41,7 +41,10 @@ export class FakeTransactions {
       known.shared = true;
       return show(known);
     }
-    for (const item of reserve) this.#register.check(item, 1_000);
+    if (reserve.length > 16) {
+      throw new Refusal(422, "request_invalid", "a transaction has at most 16 items");
+    }
+    for (const item of reserve) this.#register.check(item, 1_000, true);
     const attempt: Attempt = {
       view: {
         id,

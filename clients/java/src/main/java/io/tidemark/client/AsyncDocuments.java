@@ -4,6 +4,7 @@ import java.io.OutputStream;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 
 /** The asynchronous version of {@link Documents}, which describes the methods in full. */
@@ -117,6 +118,11 @@ public final class AsyncDocuments {
   /** Resumes a namespace that a restore put on hold. */
   public CompletableFuture<Void> resume(List<String> lastIds) {
     return post("/resume", Map.of("after", lastIds));
+  }
+
+  /** See {@link Documents#resumeWithNothingElseIssued}. */
+  public CompletableFuture<Void> resumeWithNothingElseIssued(List<String> lastIds) {
+    return post("/resume", new TreeMap<>(Map.of("after", lastIds, "nothing_else_issued", true)));
   }
 
   private CompletableFuture<Void> post(String action, Map<String, Object> body) {

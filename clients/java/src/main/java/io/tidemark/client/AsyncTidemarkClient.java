@@ -58,6 +58,30 @@ public final class AsyncTidemarkClient {
     return send(request.call(), Generated::read);
   }
 
+  /** Returns the counters of a namespace with unprinted series. */
+  public AsyncSeriesCounters series(String namespace) {
+    return new AsyncSeriesCounters(this, namespace);
+  }
+
+  /** Reads the number that a counter would issue next; see {@link TidemarkClient#peek}. */
+  public CompletableFuture<String> peek(String namespace) {
+    CompletableFuture<Optional<String>> next =
+        send(
+            ClientRequest.get("/v1/namespaces/" + ClientRequest.segment(namespace) + "/counter"),
+            response -> {
+              var _ = response.requiredText("name");
+              return response.optionalText("next");
+            });
+    return Waiting.map(
+        next,
+        value ->
+            value.orElseThrow(() ->
+                TidemarkException.refused(
+                    "wrong_kind",
+                    namespace
+                        + " is not a monotonic sequence without a template, a step or series")));
+  }
+
   /** Returns the register of a namespace's documents. */
   public AsyncDocuments documents(String namespace) {
     return new AsyncDocuments(this, namespace);

@@ -149,7 +149,7 @@ public final class Document {
 
   /**
    * Returns whether the correction at this index of {@link #correctedBy} was cancelled. Its ID
-   * doesn't tell, because two namespaces can have the same one. Old nodes send no states.
+   * doesn't tell, because two namespaces can have the same one.
    */
   boolean isCorrectionCancelled(int index) {
     return index < correctionStates.size() && correctionStates.get(index) == State.CANCELLED;

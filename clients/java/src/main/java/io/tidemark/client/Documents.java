@@ -117,10 +117,18 @@ public final class Documents {
   /**
    * Resumes a namespace that a restore put on hold.
    *
-   * @param lastIds the last ID that was handed out, booked or not, in each period and series. Where
-   *     none is given, numbering continues after the highest restored or imported ID
+   * @param lastIds the last ID that was handed out, booked or not, in each period and series. A
+   *     gapless sequence needs one for each series in each open period, unless that was imported
    */
   public void resume(List<String> lastIds) {
     Waiting.await(async.resume(lastIds));
+  }
+
+  /**
+   * As {@link #resume}, and states that no line has handed out an ID after the given, imported or
+   * restored ones. If that is wrong, IDs are duplicated.
+   */
+  public void resumeWithNothingElseIssued(List<String> lastIds) {
+    Waiting.await(async.resumeWithNothingElseIssued(lastIds));
   }
 }

@@ -14,10 +14,12 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.Stream;
 
-/** The counters and documents of {@link FakeTidemark}, whose lock guards them. */
+/** The documents and idempotency records of {@link FakeTidemark}, whose lock guards them. */
 final class FakeRegister {
   private static final int COUNT_MAX = 10_000;
+  private static final int KEYED_TIMESTAMPS_MAX = 100;
 
+  private final FakeCounters counters;
   private final Map<String, Namespace> namespaces = new HashMap<>();
   private final Map<String, Replay> replays = new HashMap<>();
 
@@ -27,7 +29,10 @@ final class FakeRegister {
   private static final class Namespace {
     final Map<String, Map<String, Object>> byId = new LinkedHashMap<>();
     final Map<String, Map<String, Object>> byRef = new HashMap<>();
-    long last;
+  }
+
+  FakeRegister(FakeCounters counters) {
+    this.counters = counters;
   }
 
   private Namespace namespace(String name) {
@@ -50,17 +55,21 @@ final class FakeRegister {
   }
 
   Object generate(JsonObject request, String key) throws MalformedResponseException {
-    check(request);
     if (request.fields().containsKey("ref")) {
       return bind(request);
     }
     if (key.isEmpty()) {
-      return Map.of("ids", take(request));
+      return Map.of("ids", issue(request));
     }
     Replay replay = replays.get(key);
     if (replay == null) {
-      replay = new Replay(request, take(request));
-      add(request, replay.ids(), "");
+      if (counters.isTimestamp(nameIn(request)) && count(request) > KEYED_TIMESTAMPS_MAX) {
+        throw FakeProblem.of(422, "not_repeatable", "a key covers up to 100 timestamps");
+      }
+      replay = new Replay(request, issue(request));
+      if (!counters.isUnprinted(nameIn(request))) {
+        add(request, replay.ids(), "");
+      }
       replays.put(key, replay);
     } else if (!replay.request().equals(request)) {
       throw FakeProblem.of(422, "idempotency_key_reused", "the key was used for another request");
@@ -68,7 +77,16 @@ final class FakeRegister {
     return Map.of("ids", replay.ids());
   }
 
+  private List<String> issue(JsonObject request) throws MalformedResponseException {
+    if (request.fields().get("series") instanceof List) {
+      return counters.nextInEach(nameIn(request), request.texts("series"));
+    }
+    check(request, !request.text("date").isEmpty() || !request.text("corrects").isEmpty());
+    return take(request);
+  }
+
   private Object bind(JsonObject request) throws MalformedResponseException {
+    check(request, true);
     String ref = request.text("ref");
     if (ref.isEmpty() || count(request) != 1) {
       throw FakeProblem.invalid("a ref must not be empty, and gets exactly one ID");
@@ -87,7 +105,15 @@ final class FakeRegister {
   }
 
   /** Refuses a request or an item of a transaction before it takes any number. */
-  void check(JsonObject item) throws MalformedResponseException {
+  void check(JsonObject item, boolean isDocument) throws MalformedResponseException {
+    counters.check(nameIn(item), item.text("series"));
+    if (isDocument && counters.isUnprinted(nameIn(item))) {
+      throw FakeProblem.of(
+          422, "wrong_kind", "unprinted series have no refs, dates or transactions");
+    }
+    if (counters.isTimestamp(nameIn(item)) && !item.text("date").isEmpty()) {
+      throw FakeProblem.of(422, "wrong_kind", "a timestamp has no date");
+    }
     if (count(item) < 1 || count(item) > COUNT_MAX) {
       throw FakeProblem.invalid("count must be an integer from 1 to " + COUNT_MAX);
     }
@@ -108,7 +134,7 @@ final class FakeRegister {
     String name = nameIn(item);
     List<String> ids = new ArrayList<>();
     while (ids.size() < count(item)) {
-      ids.add(name.equals("default") ? uuid7() : Long.toString(++namespace(name).last));
+      ids.add(counters.next(name, item.text("series")));
     }
     return ids;
   }

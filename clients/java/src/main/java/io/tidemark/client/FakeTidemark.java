@@ -15,14 +15,17 @@ import java.util.stream.Stream;
 /**
  * An in-memory stand-in for a cluster, for an application's tests. Thread-safe.
  *
- * <p>Every namespace exists and counts "1", "2", and so on; {@code default} returns UUIDs. There
- * are no templates, periods or permissions, and no webhook is called. Decoding, imports, {@code
- * continueAfter} and {@code resume} fail with the code {@code unsupported}.
+ * <p>Every namespace exists and counts "1", "2", and so on; {@code default} returns UUIDs. If its
+ * first request has a series, each series counts separately, as in "berlin-1". Unprinted series and
+ * timestamps must be declared. There are no other templates, no periods or permissions, and no
+ * webhook is called. Decoding, imports, {@code continueAfter} and {@code resume} fail with the code
+ * {@code unsupported}.
  *
  * <pre>{@code TidemarkClient client = new FakeTidemark().client();}</pre>
  */
 public final class FakeTidemark {
-  private final FakeRegister register = new FakeRegister();
+  private final FakeCounters counters = new FakeCounters();
+  private final FakeRegister register = new FakeRegister(counters);
   private final FakeTransactions transactions = new FakeTransactions(register);
   private final Map<String, Grant> leases = new HashMap<>();
   private long lastToken;
@@ -34,6 +37,26 @@ public final class FakeTidemark {
 
   /** Creates a fake that has issued nothing. */
   public FakeTidemark() {}
+
+  /**
+   * Gives a namespace {@linkplain SeriesCounters unprinted series}, and returns this fake.
+   *
+   * @throws IllegalStateException if it has issued IDs of another kind
+   */
+  public synchronized FakeTidemark withUnprintedSeries(String namespace) {
+    counters.declare(namespace, FakeCounters.Kind.UNPRINTED_SERIES);
+    return this;
+  }
+
+  /**
+   * Gives a namespace the kind {@code timestamp}, and returns this fake.
+   *
+   * @throws IllegalStateException if it has issued IDs of another kind
+   */
+  public synchronized FakeTidemark withTimestamps(String namespace) {
+    counters.declare(namespace, FakeCounters.Kind.TIMESTAMP);
+    return this;
+  }
 
   /** Returns a new client that opens no connections. All clients of a fake share its state. */
   public TidemarkClient client() {
@@ -78,7 +101,10 @@ public final class FakeTidemark {
             .replaceFirst("/refs/[^/]+", "/refs/*");
     return switch (call.method() + " " + route) {
       case "POST /v1/generate" -> register.generate(body, call.idempotencyKey());
-      case "GET /v1/namespaces/*" -> Map.of("mode", name.equals("default") ? "" : "monotonic");
+      case "GET /v1/namespaces/*" -> counters.rule(name);
+      case "GET /v1/namespaces/*/counter" -> counters.counter(name);
+      case "POST /v1/namespaces/*/series/read" -> counters.read(name, body.texts("series"));
+      case "POST /v1/namespaces/*/series/delete" -> counters.delete(name, body.texts("series"));
       case "GET /v1/namespaces/*/refs/*" -> register.byRef(name, path.get(3));
       case "POST /v1/namespaces/*/refs/*/cancel" ->
           FakeRegister.cancel(register.byRef(name, path.get(3)), body.text("reason"));

@@ -13,6 +13,8 @@ import java.util.Map;
 
 /** The transactions of {@link FakeTidemark}, whose lock guards them. */
 final class FakeTransactions {
+  private static final int ITEMS_MAX = 16;
+
   private final FakeRegister register;
   private final Map<String, Attempt> latest = new HashMap<>();
   private final Map<String, String> idsByKey = new HashMap<>();
@@ -112,8 +114,11 @@ final class FakeTransactions {
     if (latest.containsKey(id) && find(id).state != State.EXPIRED) {
       return join(find(id), request);
     }
+    if (request.objects("reserve").size() > ITEMS_MAX) {
+      throw FakeProblem.invalid("a transaction has at most " + ITEMS_MAX + " items");
+    }
     for (JsonObject item : request.objects("reserve")) {
-      register.check(item);
+      register.check(item, true);
     }
     Attempt attempt = new Attempt(id, Long.toString(++lastAttempt), request);
     for (JsonObject item : request.objects("reserve")) {

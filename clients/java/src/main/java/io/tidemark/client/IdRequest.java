@@ -47,6 +47,7 @@ public final class IdRequest {
 
   /**
    * Sets the series, such as a customer or branch, that the template prints as {@code {series}}.
+   * For unprinted series, see also {@link TidemarkClient#series}.
    */
   public IdRequest series(String series) {
     return with("series", series);

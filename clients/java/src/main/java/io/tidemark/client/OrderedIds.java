@@ -8,7 +8,7 @@ public final class OrderedIds {
   private final String namespace;
   private final TidemarkClient client;
 
-  /** Whether the namespace is known to be monotonic and frozen, so it needs no more checks. */
+  /** Whether the namespace is known to be ordered and frozen, so it needs no more checks. */
   private volatile boolean verified;
 
   OrderedIds(String namespace, TidemarkClient client) {
@@ -19,8 +19,8 @@ public final class OrderedIds {
   /**
    * Returns the next ID.
    *
-   * @throws TidemarkException if the request fails, or the namespace is not monotonic. To check
-   *     that, the first call reads the rule, so the API key also needs the role {@code reader}
+   * @throws TidemarkException if the request fails, or the namespace is not ordered. To check that,
+   *     the first call reads the rule, so the API key also needs the role {@code reader}
    */
   public String next() {
     if (!verified) {
@@ -29,14 +29,14 @@ public final class OrderedIds {
     return client.generate(namespace);
   }
 
-  /** Throws unless the namespace is monotonic, and returns whether its rule is frozen. */
+  /** Throws unless the namespace is ordered, and returns whether its rule is frozen. */
   private boolean isFrozen() {
     JsonObject rule = Waiting.await(client.async().rule(namespace));
     Object mode = rule.fields().getOrDefault("mode", "");
-    if (!mode.equals("monotonic")) {
+    if (!mode.equals("monotonic") && !"timestamp".equals(rule.fields().get("kind"))) {
       throw TidemarkException.refused(
           "not_ordered",
-          "the IDs of %s don't increase across the cluster: only sequences in mode monotonic do"
+          "the IDs of %s don't increase across the cluster: only timestamps and sequences in mode monotonic do"
               .formatted(namespace));
     }
     return Boolean.TRUE.equals(rule.fields().get("frozen"));

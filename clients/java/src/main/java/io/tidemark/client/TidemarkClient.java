@@ -170,6 +170,20 @@ public final class TidemarkClient implements AutoCloseable {
     return Waiting.await(async.generateWithState(request));
   }
 
+  /** Returns the counters of a namespace with unprinted series. */
+  public SeriesCounters series(String namespace) {
+    return new SeriesCounters(async.series(namespace));
+  }
+
+  /**
+   * Reads the number that a counter would issue next, without taking it. Fails with {@code
+   * wrong_kind} unless the namespace is a {@code monotonic} sequence without a template, a step or
+   * series, or has the kind {@code timestamp}.
+   */
+  public String peek(String namespace) {
+    return Waiting.await(async.peek(namespace));
+  }
+
   /** Returns the register of a namespace's documents. */
   public Documents documents(String namespace) {
     return new Documents(async.documents(namespace));
@@ -319,7 +333,7 @@ public final class TidemarkClient implements AutoCloseable {
 
   /**
    * Returns a source of IDs that increase across the whole cluster, each fetched on demand. Only
-   * for sequences in mode {@code monotonic}.
+   * for sequences in mode {@code monotonic}, and for the kind {@code timestamp}.
    */
   public OrderedIds orderedIds(String namespace) {
     return new OrderedIds(namespace, this);

@@ -70,6 +70,20 @@ final class ConformanceDriver {
         Generated generated = client().generateWithState(idRequest(request).ref(ref));
         yield Map.of("id", generated.id(), "cancelled", generated.cancelled());
       }
+      case "next_in_series", "next_in_each_series" -> nextInSeries(request);
+      case "last_in_series" -> {
+        Map<String, Object> last =
+            new HashMap<>(client().series(namespace).last(request.texts("names")));
+        yield request.texts("names").stream()
+            .map(each -> last.getOrDefault(each, Json.NULL))
+            .toList();
+      }
+      case "delete_series" -> {
+        client().series(namespace).delete(name);
+        yield Json.NULL;
+      }
+      case "peek" -> client().peek(namespace);
+      case "time_of" -> Timestamps.timeOf(request.text("id")).toEpochMilli();
       case "prefetch" -> prefetch(request);
       case "transaction" -> json(transaction(request));
       case "get_transaction" ->
@@ -107,7 +121,14 @@ final class ConformanceDriver {
       client.close();
     }
     if (request.flag("fake")) {
-      client = new FakeTidemark().client();
+      FakeTidemark fake = new FakeTidemark();
+      for (String namespace : request.texts("unprinted_series")) {
+        fake = fake.withUnprintedSeries(namespace);
+      }
+      for (String namespace : request.texts("timestamps")) {
+        fake = fake.withTimestamps(namespace);
+      }
+      client = fake.client();
       return Json.NULL;
     }
     TidemarkClient.Builder builder =
@@ -158,6 +179,17 @@ final class ConformanceDriver {
           };
     }
     return ids;
+  }
+
+  private Object nextInSeries(JsonObject request) throws MalformedResponseException {
+    SeriesCounters series = client().series(request.text("namespace"));
+    boolean keyed = request.fields().containsKey("idempotency_key");
+    String key = request.text("idempotency_key");
+    if (request.fields().containsKey("names")) {
+      List<String> names = request.texts("names");
+      return keyed ? series.nextInEach(names, key) : series.nextInEach(names);
+    }
+    return keyed ? series.next(request.text("name"), key) : series.next(request.text("name"));
   }
 
   private List<String> prefetch(JsonObject request) throws MalformedResponseException {

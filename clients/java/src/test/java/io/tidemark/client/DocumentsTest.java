@@ -216,12 +216,15 @@ final class DocumentsTest {
   void continueAndResumeSendTheLastIds() {
     scriptOk("{}");
     scriptOk("{}");
+    scriptOk("{}");
     documents.continueAfter("2026-0347");
     documents.resume(List.of("2026-0350"));
+    documents.resumeWithNothingElseIssued(List.of());
     assertEquals(
         List.of(
             "/v1/namespaces/a/continue {'after':'2026-0347'}",
-            "/v1/namespaces/a/resume {'after':['2026-0350']}"),
+            "/v1/namespaces/a/resume {'after':['2026-0350']}",
+            "/v1/namespaces/a/resume {'after':[],'nothing_else_issued':true}"),
         requests);
   }
 

@@ -35,6 +35,30 @@ final class FakeTidemarkTest {
   }
 
   @Test
+  void aNamespaceIsDeclaredBeforeItsFirstId() {
+    assertEquals("series_invalid", code(() -> client.series("chat").next("a")));
+    assertEquals("1", fake.withUnprintedSeries("chat").client().series("chat").next("a"));
+    assertThrows(IllegalStateException.class, () -> fake.withTimestamps("chat"));
+  }
+
+  @Test
+  void timestampsAreOrderedIds() {
+    OrderedIds clock = fake.withTimestamps("clock").client().orderedIds("clock");
+    assertTrue(Long.parseLong(clock.next()) < Long.parseLong(clock.next()));
+    assertEquals("not_ordered", code(() -> client.orderedIds("default").next()));
+  }
+
+  @Test
+  void aTransactionHasAtMostSixteenItems() {
+    TransactionRequest order = TransactionRequest.named("a");
+    for (int i = 0; i < 17; i++) {
+      order = order.numbers("n" + i, 1);
+    }
+    TransactionRequest tooLarge = order;
+    assertEquals("request_invalid", code(() -> client.reserve(tooLarge)));
+  }
+
+  @Test
   void documentsAreCorrectedCancelledAndListed() {
     String ref = "a/b +50%?";
     assertEquals(Optional.empty(), invoices.find(ref));

@@ -82,7 +82,7 @@ public final class TidemarkIdGenerator
   }
 
   /** Without this, Hibernate 7 ignores later changes to the field. Hibernate 6 lacks the method. */
-  @SuppressWarnings("MissingOverride")
+  @Override
   public boolean allowMutation() {
     return true;
   }
