@@ -14,9 +14,11 @@ ticks() {
 }
 
 # Runs a measurement that prints "per_second p50_micros p99_micros errors" and stores it as a sample. Without
-# "keep" the run is only a warm-up, which servers without a JIT compiler do not need.
+# "keep" the run is only a warm-up, which servers without a JIT compiler do not need. A measurement that
+# sends a fixed number of requests, however long that takes, states it in "requests_sent".
 keep=
-compiled_as_they_run='bare flushing plain n1 n2 n3 i1'
+requests_sent=
+compiled_as_they_run='bare flushing plain n1 n2 n3 i1 before1'
 sample() { # group, contestant, servers (comma list), IDs per response, command...
   local group=$1 name=$2 servers=${3//,/ } times=$4 before after result
   shift 4
@@ -26,8 +28,8 @@ sample() { # group, contestant, servers (comma list), IDs per response, command.
   after=$(ticks $servers)
   [ -n "$keep" ] || return 0
   printf '%s\t%s\t%s\t%s\t%s\n' "$group" "$name" "$times" "$((after - before))" "$result" |
-    awk -F'\t' -v OFS='\t' -v seconds="$seconds" \
-      '{ split($5, r, " "); used = r[1] ? $4 * 10000 / (r[1] * seconds) : 0
+    awk -F'\t' -v OFS='\t' -v seconds="$seconds" -v sent="$requests_sent" \
+      '{ split($5, r, " "); used = r[1] ? $4 * 10000 / (sent ? sent : r[1] * seconds) : 0
          printf "%s\t%s\t%.1f\t%d\t%d\t%d\t%.2f\n", $1, $2, r[1] * $3, r[2], r[3], r[4], used }' >>"$samples"
   tail -n 1 "$samples" | awk -F'\t' '{ printf "  %-46s %12.0f/s  p50 %7.2f ms  p99 %7.2f ms  errors %d  cpu %.1f us\n", $2, $3, $4 / 1000, $5 / 1000, $6, $7 }' >&2
 }
@@ -50,8 +52,10 @@ redis() { # connections, port, depth, [key]
   redis_benchmark "$1" "$2" "$3" $((rate * lasts + 1)) "${4:-}"
 }
 
-redis_benchmark() { # connections, port, depth, requests, key
-  redis-benchmark -h 127.0.0.1 -p "$2" -c "$1" -P "$3" -n "$4" --csv incr "${5:-numbers}" 2>/dev/null |
+redis_benchmark() { redis_load "${@:1:4}" incr "${5:-numbers}"; } # connections, port, depth, requests, key
+
+redis_load() { # connections, port, depth, requests, options and the command...
+  redis-benchmark -h 127.0.0.1 -p "$2" -c "$1" -P "$3" -n "$4" --csv "${@:5}" 2>"$work/incr.log" |
     tr -d '"' | awk -F, 'END { printf "%.1f %d %d 0\n", $2, $5 * 1000, $7 * 1000 }'
 }
 

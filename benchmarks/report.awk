@@ -39,7 +39,7 @@ function compare_encrypted(what, figure, aim,   value) {
 }
 function ratio_row(what, value, aim) {
   if (!compared++) print "\n## Ratios\n\nThe median over the rounds of the ratio in one round.\n\n| of | ratio | aim |\n| --- | ---: | --- |" >ratios
-  printf "| %s | %.2f | %s |\n", what, value, aim >ratios
+  printf "| %s | " (value < 0.1 ? "%.3f" : "%.2f") " | %s |\n", what, value, aim >ratios
 }
 # A row of the aims for a long history. It is left out if the value was not measured.
 function aim(what, value, format, bound, limit,   met) {
@@ -90,9 +90,10 @@ function durability(name) {
   if (group == "https") return name ~ /^HAProxy/ ? "none" : "windows: fsync of one process, before they are issued from"
   if (group == "archive") return (name ~ /uuid7$/ ? "windows: " : "") "fsync of a majority of 3" (name ~ /^sync/ ? ", and the store" : "")
   if (group == "registry" || name ~ /(full|empty) node$/) return "fsync of one process"
-  if (name ~ /monotonic|INCR, (leader|follower)/) return "ranges: fsync of a majority of 3, before they are issued from"
+  if (group == "quiet") return name ~ /replicas/ ? "none" : name ~ /appendfsync/ ? "fsync of one process" : "fsync of a majority of 3"
+  if (name ~ /monotonic|timestamp|INCR, (leader|follower)/) return "ranges: fsync of a majority of 3, before they are issued from"
   if (group == "counters" && name ~ /^Redis/) return "none"
-  if (group == "paced" || group == "refs" || group == "fair" || name ~ /^etcd|callers$/) return "fsync of a majority of 3"
+  if (group == "paced" || group == "series" || group == "refs" || group == "fair" || name ~ /^etcd|callers$/) return "fsync of a majority of 3"
   if (name ~ /with a key|transactions/) return "fsync of a majority of 3"
   if (name ~ /appendfsync/) return "fsync of one process"
   if (name ~ /^PostgreSQL/) return "fsync of one process, once in 32 values"
@@ -189,11 +190,34 @@ END {
     compare("default INCR to Redis, follower" of, "counters\tTidemark INCR, follower" of, "counters\tRedis with two replicas" of, 3, (i == 1 ? 0.5 : 0.2) " or more")
     compare("monotonic to etcd" of, "counters\tTidemark monotonic" of, "counters\tetcd put" of, 3, (i == 1 ? 6 : 2.5) " or more")
   }
+  split("64 callers,1 callers", timestamp_rows, ",")
+  for (i = 1; i <= 2; i++) {
+    of = ", " timestamp_rows[i]
+    compare("timestamps to a busy monotonic counter" of, "timestamps\tTidemark timestamp" of, "timestamps\tTidemark monotonic" of, 3, "0.9 or more")
+    compare("timestamps to etcd" of, "timestamps\tTidemark timestamp" of, "timestamps\tetcd put" of, 3, "")
+  }
   compare("their p50 at ten a second", "counters\tTidemark monotonic, ten a second", "counters\tetcd put, ten a second", 4, "1 or less")
+  split("one caller,64 callers,512 callers,8 pipelines of 64", quiet_rows, ",")
+  split("0.04 0.2 0.4 0.06", quiet_aims, " ")
+  for (i = 1; i <= 4; i++) {
+    of = ", " quiet_rows[i]
+    name = "quiet\tTidemark" of
+    compare("INCR on random keys to Redis with two replicas" of, name, "quiet\tRedis with two replicas" of, 3, quiet_aims[i] " or more")
+    compare("the same to Redis with appendfsync always", name, "quiet\tRedis with appendfsync always" of, 3, "")
+    compare("the same to etcd" (i == 4 ? " with 512 callers" : ""), name, "quiet\tetcd" (i == 4 ? ", 512 callers" : of), 3, "")
+    compare("the same to the version before", name, "quiet\tTidemark before" of, 3, "")
+    compare("CPU time per INCR to the version before" of, name, "quiet\tTidemark before" of, 7, i == 4 ? "0.2 or less, to 1.4.0" : "")
+  }
   for (i = 1; i <= 4; i++) {
     of = (i % 2 ? ", all nodes, " : ", leader, ") (i <= 2 ? "from 60 s after the start" : "after full load")
     compare("p50 of ten refs a second to etcd's" of, "paced\tTidemark" of, "paced\tetcd" of, 4, (i <= 2 ? 2.5 : 1.5) " or less")
   }
+  for (i = 2; i <= 4; i += 2) {
+    of = ", " quiet_rows[i]
+    compare("HINCRBY on random fields to INCR on random keys" of, "series\tHINCRBY" of, "series\tINCR" of, 3, "1 or more")
+  }
+  compare("p50 of a request for 50 series to one for a single series", "series\t50 series, one caller", "series\tone series, one caller", 4, "2 or less")
+  compare("numbers in requests for 50 series to PostgreSQL's, 64 callers", "series\t50 series, 64 callers", "series\tPostgreSQL, 50 rows, 64 callers", 3, "2 or more")
   compare("requests with keys, a full node to an empty one", "remembered\twith a key for each request, full node", "remembered\twith a key for each request, empty node", 3, "about 1")
   compare("transactions, a full node to an empty one", "remembered\ttransactions, full node", "remembered\ttransactions, empty node", 3, "about 1")
   compare("refs for uuid7 to a plain sequence", "registry\tuuid7", "registry\tplain sequence", 3, "0.8 or more")

@@ -48,7 +48,7 @@ cluster_peers() { # as --peers takes them
 
 start_node() { # number
   local redis=() tls=() raft=$((port + 50 + $1))
-  if wants incr || wants counters || wants keys; then redis=(--redis "127.0.0.1:$(redis_port_of "$1")"); fi
+  if wants incr || wants counters || wants quiet || wants series; then redis=(--redis "127.0.0.1:$(redis_port_of "$1")"); fi
   if [ -n "$round_trip_micros" ]; then
     start_relay $raft $((port + 43 + $1))
     raft=$((port + 43 + $1))
@@ -78,6 +78,19 @@ start_redis() { # name, port, settings...
   start "$name" redis-server --bind 127.0.0.1 --port "$at" --save '' --dir "$work/$name" "$@"
   await "$name" redis-cli -p "$at" ping
 }
+
+start_durable_redis() { start_redis redis-aof $((port + 22)) --appendonly yes --appendfsync always; }
+
+start_replicated_redis() {
+  local i
+  start_redis redis $((port + 21)) --appendonly no --repl-diskless-sync-delay 0
+  for i in 1 2; do
+    start_redis "replica$i" $((port + 28 + i)) --replicaof 127.0.0.1 $((port + 21))
+    await "replica$i" replicates $((port + 28 + i))
+  done
+}
+
+replicates() { [[ $(redis-cli -p "$1" info replication) == *master_link_status:up* ]]; } # port
 
 start_etcd() { # three members; `etcd` is the leader's write address
   local i members= id peer host=http${certs:+s}://127.0.0.1

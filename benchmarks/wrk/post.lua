@@ -3,6 +3,7 @@
 -- "transactions" to open transactions and commit them.
 -- After "refs" may follow a number of series. A random one then replaces the seven # signs in the body, or, if a
 -- first series follows too, each in turn.
+-- After "keys" follows a number of keys. A random one replaces the seven # signs in the body.
 -- With "imports", each request imports as many new documents as the depth says.
 -- After "callers" follows a file of credentials. Each request has a random one of them, and a new traceparent.
 -- Progress then goes to the standard error, for https.sh.
@@ -20,6 +21,7 @@ local threads = 0
 local transactions
 local opened = {} -- Transactions that wait for their commit.
 local refs
+local keys
 local imports
 local callers -- For each credential, the request text before and after the trace id.
 local series, next_series
@@ -75,6 +77,10 @@ function init(arguments)
     head, tail = wrk.format():match("^([^@]*)@+(.*)$")
     series, next_series = tonumber(arguments[5] or ""), tonumber(arguments[6] or "")
     before_series, after_series = head:match("^([^#]*)#+(.*)$")
+  elseif arguments[4] == "keys" then
+    keys = tonumber(arguments[5])
+    math.randomseed(os.time() * 100 + number)
+    head, tail = wrk.format():match("^([^#]*)#+(.*)$")
   elseif DIFFERING[arguments[4]] then
     wrk.headers[DIFFERING[arguments[4]]] = run .. "@"
     head, tail = wrk.format():match("^(.*)@(.*)$")
@@ -102,6 +108,9 @@ function request()
       rows[i] = string.format('{"id":"%d","ref":"order-%d"}', made, made)
     end
     return wrk.format(nil, nil, nil, '{"documents":[' .. table.concat(rows, ",") .. "]}")
+  end
+  if keys then
+    return head .. string.format("%07d", math.random(0, keys - 1)) .. tail
   end
   if series then
     -- wrk discards the first request that it builds, so that one doesn't count.
