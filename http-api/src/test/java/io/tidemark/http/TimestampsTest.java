@@ -1,4 +1,10 @@
 package io.tidemark.http;
+import io.tidemark.core.value.TenantId;
+import io.tidemark.access.Grant;
+import io.tidemark.node.service.Idempotency;
+import io.tidemark.access.Role;
+import io.tidemark.access.Grants;
+import io.tidemark.http.api.access.Key;
 
 import static io.tidemark.http.ProblemAssertions.assertProblem;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -93,6 +99,20 @@ final class TimestampsTest extends SharedServer {
     assertTrue(
         server.get("/v1/ids/42").json().findValuesAsString("kind").stream()
             .noneMatch("timestamp"::equals));
+  }
+
+  @Test
+  void aTenantPaysForEachId() throws Exception {
+    server.node.keys.create("app", new TenantId("acme"), new Grants(List.of(new Grant(Role.ADMIN))));
+    server.node.keys.create("root", TenantId.DEFAULT, Grants.ROOT);
+    ok(server.put("/v1/tenants/acme", "{\"limits\":{\"ids_per_day\":3}}", "X-API-Key", "root"));
+    String[] key = {"X-API-Key", "app"};
+    ok(server.put(EVENTS, RULE, key));
+
+    ok(generate(",\"count\":2", key));
+    assertProblem(generate(",\"count\":2", key), 429, "limit_reached");
+    id("", key);
+    assertProblem(generate("", key), 429, "limit_reached");
   }
 
   @Test

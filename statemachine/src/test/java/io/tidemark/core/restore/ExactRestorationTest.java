@@ -1,4 +1,8 @@
 package io.tidemark.core.restore;
+import io.tidemark.core.line.LineCommand;
+import io.tidemark.core.line.LineOutcome;
+import io.tidemark.core.namespace.Kind;
+import io.tidemark.core.namespace.NamespaceRule;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -125,6 +129,18 @@ final class ExactRestorationTest {
         2,
         2,
         1);
+  }
+
+  @Test
+  void timestampsContinueAtTheEndOfTheLeadersRange() {
+    NamespaceRecord events = n1.put("events", NamespaceRule.of(Kind.TIMESTAMP));
+    LineCommand second = new LineCommand.ReserveTimestamps(events.name(), events.generation(), 0, 1, cluster.nowMillis() + 1_000);
+    long end = n1.granted(LineOutcome.RangeReserved.class, second).range().end();
+    mark(true);
+
+    restore(EXACT);
+
+    assertEquals(end, cluster.start("n1").granted(LineOutcome.RangeReserved.class, second).range().first());
   }
 
   @Test

@@ -1,4 +1,7 @@
 package io.tidemark.core.tenant;
+import java.util.LinkedHashSet;
+import io.tidemark.core.state.TableId;
+import java.util.List;
 
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
@@ -99,5 +102,20 @@ abstract class TenantScenario {
         .filter(row -> row.toString().contains(text))
         .map(row -> row.getKey().split(" ", 2)[0])
         .collect(Collectors.toSet());
+  }
+
+  /** Purges the deleted tenant, and returns the tables that had rows of it. */
+  List<TableId<?, ?>> purgedTables() {
+    accepted(TenantId.DEFAULT, new TenantCommand.BeginPurge(ACME));
+    PurgeCursor cursor = new PurgeCursor();
+    Set<TableId<?, ?>> tables = new LinkedHashSet<>();
+    for (var next = cluster.store.read(cursor::next);
+        next.isPresent();
+        next = cluster.store.read(cursor::next)) {
+      tables.add(next.get().keys().table());
+      accepted(ACME, next.get());
+      cursor.advance();
+    }
+    return List.copyOf(tables);
   }
 }

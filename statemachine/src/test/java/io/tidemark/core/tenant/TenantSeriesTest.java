@@ -97,17 +97,4 @@ final class TenantSeriesTest extends TenantScenario {
         purgedTables());
   }
 
-  private List<TableId<?, ?>> purgedTables() {
-    accepted(TenantId.DEFAULT, new TenantCommand.BeginPurge(ACME));
-    PurgeCursor cursor = new PurgeCursor();
-    Set<TableId<?, ?>> tables = new LinkedHashSet<>();
-    for (var next = cluster.store.read(cursor::next);
-        next.isPresent();
-        next = cluster.store.read(cursor::next)) {
-      tables.add(next.get().keys().table());
-      accepted(ACME, next.get());
-      cursor.advance();
-    }
-    return List.copyOf(tables);
-  }
 }
