@@ -1,4 +1,5 @@
 package io.tidemark.http;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import static io.tidemark.http.ProblemAssertions.assertProblem;
 import static java.nio.charset.StandardCharsets.UTF_8;
@@ -193,6 +194,16 @@ final class UnprintedSeriesTest extends RegisterServer {
     assertEquals("1", fields(ok(post("seed", both.formatted(",'if_absent':true"))), "created"));
     assertEquals("0", fields(ok(post("seed", seeds("bob", 20))), "created"));
     assertEquals("[41,21]", ids(take("['ann','bob']")));
+  }
+
+  @Test
+  void aSeedCanBeTriedFirst() throws Exception {
+    ok(take("'ann','count':5"));
+
+    assertEquals("1 true", fields(ok(post("seed?dry_run=true", seeds("bob", 9))), "created dry_run"));
+    assertTrue(ok(post("seed?dry_run=true", seeds("ann", 40))).has("irreversible"));
+    assertProblem(post("seed?dry_run=true", seeds("ann", 2)), 409, "mark_not_raised");
+    assertEquals(List.of("ann 5", "bob null"), read("'ann','bob'"));
   }
 
   @ParameterizedTest

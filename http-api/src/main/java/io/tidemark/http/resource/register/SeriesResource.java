@@ -1,4 +1,6 @@
 package io.tidemark.http.resource.register;
+import io.micronaut.http.annotation.QueryValue;
+import io.tidemark.http.annotation.Irreversible;
 
 import io.micronaut.http.MediaType;
 import io.micronaut.http.annotation.Body;
@@ -57,6 +59,8 @@ final class SeriesResource {
   /**
    * Let unprinted series continue after given numbers, all or none. Raising one that exists needs
    * the permission {@code manage}.
+   *
+   * @param dryRun whether to only check the request
    */
   @Post("/{name}/series/seed")
   @Cost(Cost.Size.SMALL)
@@ -69,18 +73,13 @@ final class SeriesResource {
     Code.LIMIT_REACHED,
     Code.DISK_FULL
   })
-  SeededSeries seedSeries(Exchange exchange, @PathVariable String name, @Body SeedRequest body) {
+  @Irreversible("the series never move back, and the format of the IDs is frozen")
+  SeededSeries seedSeries(Exchange exchange, @PathVariable String name, @QueryValue(value = "dry_run", defaultValue = "false") boolean dryRun, @Body SeedRequest body) {
     NamespaceName namespace = Requests.namespace(name);
-    return new SeededSeries(
-        series()
-            .seed(
-                exchange.context(),
-                namespace,
-                body.series().stream()
-                    .map(each -> new SeriesCommand.Last(each.name(), each.last()))
-                    .toList(),
-                Boolean.TRUE.equals(body.ifAbsent()),
-                () -> services.require(exchange, Permission.MANAGE, namespace)));
+    List<SeriesCommand.Last> lasts = body.series().stream().map(each -> new SeriesCommand.Last(each.name(), each.last())).toList();
+    boolean ifAbsent = Boolean.TRUE.equals(body.ifAbsent());
+    Runnable requireRaising = () -> services.require(exchange, Permission.MANAGE, namespace);
+    return new SeededSeries(services.change(exchange, dryRun, context -> series().seed(context, namespace, lasts, ifAbsent, requireRaising)));
   }
 
   /** Delete unprinted series. Their names are erased, and a name that is used again continues. */
