@@ -29,6 +29,15 @@ test('events are filtered, newest first, and paged without a gap or a repeat', a
   await expect(page.getByRole('main')).toContainText('No events');
 });
 
+test('a change shows its former and new values, but not a description', async ({ page }) => {
+  const name = await newSequence('changed');
+  await api(`PATCH /v1/namespaces/${name}`, { range_size_min: '7', description: 'Ask Ann' });
+  await open(page, `/audit?object=${name}&action=namespace.changed`);
+  await expect(rows(page, 'Events')).toContainText(['range_size_min from 100 to 7']);
+  await expect(rows(page, 'Events')).toContainText(['description changed']);
+  await expect(page.getByRole('main')).not.toContainText('Ask Ann');
+});
+
 // At any time, one of these zones has another date than UTC.
 for (const timezoneId of ['Pacific/Kiritimati', 'Pacific/Pago_Pago']) {
   test.describe(timezoneId, () => {

@@ -141,7 +141,7 @@ const COLUMNS = [
       html`${time(event.time)}${event.action === 'ids.issued' ? html`<small>Sums up the minute before</small>` : nothing}`,
   ],
   ['Action', (event) => html`${event.action} ${event.outcome === 'refused' ? badge('refused') : nothing}`],
-  ['Object', (event) => html`${objectOf(event)}${event.ids?.map(printedIds)}`, 'text'],
+  ['Object', (event) => html`${objectOf(event)}${event.ids?.map(printedIds)}${event.changes?.map(changedField)}`, 'text'],
   ['By', (event) => who(event.principal)],
   ['Request', (event) => searchLink(event.request_id)],
   ['Details', (event) => html`<button type="button" @click=${() => showEvent(event)}>Details</button>`, 'buttons'],
@@ -167,6 +167,13 @@ function objectOf({ action, object, tenant }) {
 function printedIds({ namespace, first, last, ref }) {
   const rest = first === last ? nothing : html` to ${searchLink(last, namespace)}`;
   return html`<small>${searchLink(first, namespace)}${rest}${ref ? html` for ${code(ref)}` : nothing}</small>`;
+}
+
+/** @param {NonNullable<AuditEvent['changes']>[number]} change */
+function changedField({ field, from, to }) {
+  if (from == null && to == null) return html`<small>${field} changed</small>`;
+  const [before, after] = [from, to].map((value) => (value == null ? 'none' : code(value)));
+  return html`<small>${field} from ${before} to ${after}</small>`;
 }
 
 /**

@@ -115,6 +115,7 @@ function undated(report) {
  */
 function totals(report, namespace) {
   const parts = [
+    ['issued', report.unconfirmed ?? '0', 'reserved without a document, so issued or skipped'],
     ['warning', report.cancelled, 'cancelled'],
     ['info', String(BigInt(report.explained) - BigInt(report.cancelled)), 'unused, with a reason'],
     ['neutral', report.external, 'from the previous system'],
@@ -123,7 +124,7 @@ function totals(report, namespace) {
   const { first_id: first, last_id: last } = report;
   return html`
     <div class="legend">
-      <span class="key issued">${count(report.issued)} ${isGapless(namespace) ? 'issued' : 'issued or reserved by nodes'}</span>
+      <span class="key issued">${count(report.issued)} ${isGapless(namespace) ? 'issued' : 'issued with a document'}</span>
       ${parts.map(([tone, numbers, meaning]) => html`<span class="key ${tone}">${count(numbers)} ${meaning}</span>`)}
       ${first && last ? code(span({ first, last })) : nothing}
     </div>`;

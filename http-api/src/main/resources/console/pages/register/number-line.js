@@ -21,8 +21,8 @@ export const toneOf = (gap) => (isUnexplained(gap) ? 'bad' : (TONES[gap.cause] ?
 export const span = ({ first, last }) => (first === last ? first : `${first} to ${last}`);
 
 /** @param {Gaps} report */
-export const totalOf = ({ issued, explained, unexplained, external }) =>
-  BigInt(issued) + BigInt(explained) + BigInt(unexplained) + BigInt(external);
+export const totalOf = ({ issued, unconfirmed, explained, unexplained, external }) =>
+  BigInt(issued) + BigInt(unconfirmed ?? 0) + BigInt(explained) + BigInt(unexplained) + BigInt(external);
 
 /**
  * @param {Gaps} report
@@ -30,11 +30,12 @@ export const totalOf = ({ issued, explained, unexplained, external }) =>
  */
 export function numberLine(report, namespace) {
   const total = totalOf(report);
+  const outsideGaps = BigInt(report.issued) + BigInt(report.unconfirmed ?? 0);
   const first = BigInt(namespace.start ?? 1);
   const last = first + (total - 1n) * BigInt(namespace.step ?? 1);
   return html`
     <div class="number-line">
-      <svg role="img" aria-label="${count(report.issued)} of ${count(String(total))} numbers are not in a gap">
+      <svg role="img" aria-label="${count(String(outsideGaps))} of ${count(String(total))} numbers are not in a gap">
         <rect class="issued" width="100%" height="100%" />
         ${unlisted(report, Number(total))}
         ${report.gaps.map((gap) => mark(gap, Number(total)))}

@@ -90,6 +90,19 @@ final class GapsTest extends RegisterServer {
   }
 
   @Test
+  void onlyDocumentsCountAsIssuedUnlessTheSequenceIsGapless() throws Exception {
+    ok(server.put("/v1/namespaces/a", json("{'kind':'sequence'}")));
+    ok(generate("a", "count=3"));
+    for (String ref : List.of("x", "y", "z")) {
+      ok(generate("a", "ref=" + ref));
+    }
+    ok(cancel("a", "5", "typo"));
+    ok(generate("a", "count=4"));
+
+    assertEquals("2 7 1", totals("", "issued unconfirmed explained"));
+  }
+
+  @Test
   void onlySkippedNumbersOfOneLineCanBeExplained() throws Exception {
     gapless("a", "{date:yyyy}.{seq:3}", YEARLY);
     record("2025.003", "2026.005", "2026.200");

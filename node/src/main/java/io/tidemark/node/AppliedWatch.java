@@ -32,7 +32,7 @@ final class AppliedWatch implements AppliedListener {
   private volatile NamespaceMoves moves = new NamespaceMoves();
 
   /** The components that react to applied entries. */
-  private record Watching(IdGenerators generators, ClockReports clock, OwnIncarnation own) {}
+  private record Watching(IdGenerators generators, ClockReports clock, OwnIncarnation own, SkipWatch skips) {}
 
   /** Refreshes the given authorizer now, and after every later change of access control. */
   void setAuthorizer(Authorizer next) {
@@ -46,8 +46,8 @@ final class AppliedWatch implements AppliedListener {
   }
 
   /** Starts notifying these components. The generators must reflect everything applied so far. */
-  void startNotifying(IdGenerators generators, ClockReports clock, OwnIncarnation own) {
-    watching = new Watching(generators, clock, own);
+  void startNotifying(IdGenerators generators, ClockReports clock, OwnIncarnation own, SkipWatch skips) {
+ watching = new Watching(generators, clock, own, skips);
   }
 
   @Override
@@ -62,7 +62,7 @@ final class AppliedWatch implements AppliedListener {
         invalidate(change, now);
       }
       if (now != null) {
-        notify(now, envelope, outcome);
+        notify(now, envelope, replies.get(i));
       }
     }
   }
@@ -78,9 +78,10 @@ final class AppliedWatch implements AppliedListener {
     }
   }
 
-  private void notify(Watching now, Envelope envelope, Outcome outcome) {
-    changes.applied(envelope, outcome);
-    switch (outcome) {
+  private void notify(Watching now, Envelope envelope, Reply reply) {
+ changes.applied(envelope, reply.outcome(), reply.effects().changes());
+ now.skips().applied(envelope, reply);
+ switch (reply.outcome()) {
       case Outcome.Rejected(RejectionReason reason, _, _) -> now.clock().refused(reason);
       case IncarnationOutcome.IncarnationRegistered(IncarnationNumber number, _) ->
           now.own().registered(envelope.proposer(), number);

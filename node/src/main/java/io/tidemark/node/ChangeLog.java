@@ -1,4 +1,10 @@
 package io.tidemark.node;
+import java.util.List;
+import java.util.stream.Collectors;
+import io.tidemark.core.value.FieldChange;
+import io.tidemark.core.access.AccessOutcome;
+import io.tidemark.core.access.TokenOutcome;
+import io.tidemark.core.limit.LimitOutcome;
 
 import io.tidemark.core.command.Envelope;
 import io.tidemark.core.command.Outcome;
@@ -38,8 +44,8 @@ final class ChangeLog {
   private Membership members = Membership.NOTHING;
 
   /** Logs the outcome of a command if it is an administrative change; most are not. */
-  void applied(Envelope envelope, Outcome outcome) {
-    text(envelope, outcome)
+  void applied(Envelope envelope, Outcome outcome, List<FieldChange> changes) {
+ text(envelope, outcome, changes)
         .ifPresent(change -> {
           try (var _ = MDC.putCloseable(REQUEST_ID, envelope.requestId())) {
             LOG.info("{}{}", change, by(envelope.principal()));
@@ -72,17 +78,18 @@ final class ChangeLog {
   }
 
   /** Describes an administrative change; returns empty for any other outcome. */
-  static Optional<String> text(Envelope envelope, Outcome outcome) {
+  static Optional<String> text(Envelope envelope, Outcome outcome, List<FieldChange> changes) {
     return switch (outcome) {
       // Applications create Redis keys by the million.
       case NamespaceOutcome.NamespacePut put when put.created() && isRedisKey(put.namespace()) ->
           Optional.empty();
-      case NamespaceOutcome.NamespacePut(NamespaceRecord namespace, boolean created) ->
-          Optional.of(
-              "%s was %s: generation %d, %s"
+      case NamespaceOutcome.NamespacePut(NamespaceRecord namespace, boolean created) when !created ->
+          changed(named(namespace.tenant(), namespace.name()), changes)
+              .map(text -> "%s, generation %d".formatted(text, namespace.generation()));
+      case NamespaceOutcome.NamespacePut(NamespaceRecord namespace, _) -> Optional.of( "%s was created: generation %d, %s"
                   .formatted(
                       named(namespace.tenant(), namespace.name()),
-                      created ? "created" : "changed",
+                      
                       namespace.generation(),
                       rule(namespace)));
       case NamespaceOutcome.NamespaceDeleted(NamespaceRecord tombstone) ->
@@ -98,8 +105,13 @@ final class ChangeLog {
       case RegisterOutcome.Resumed(boolean wasHeld)
           when wasHeld && envelope.command() instanceof RestoreCommand.ResumeMatching resume ->
           Optional.of("the namespaces that match %s were resumed".formatted(resume.pattern()));
-      case CompensationOutcome.DestinationPut(
-              NamespaceName name,
+      case AccessOutcome.TenantStored stored -> changed("tenant " + stored.tenant().name(), changes);
+      case AccessOutcome.AccessSet _ -> changed("access control", changes);
+      case TokenOutcome.TokenIssuerStored stored -> changed("token issuer " + stored.tokenIssuer().name(), changes);
+      case LimitOutcome.LimitsSet _ -> changed("a limit of the cluster", changes);
+      case CompensationOutcome.DestinationPut put when !put.created() ->
+          changed("destination %s of tenant %s".formatted(put.name(), envelope.tenant()), changes);
+      case CompensationOutcome.DestinationPut( NamespaceName name,
               DestinationRecord destination,
               boolean _) ->
           Optional.of(
@@ -111,9 +123,15 @@ final class ChangeLog {
     };
   }
 
+  private static Optional<String> changed(String object, List<FieldChange> changes) {
+    return changes.isEmpty()
+        ? Optional.empty()
+        : Optional.of(changes.stream().map(FieldChange::toString).collect(Collectors.joining(", ", object + " was changed: ", "")));
+  }
+
   private static Optional<String> text(Envelope envelope, LineOutcome.HighWaterMarkRaised raised) {
     // A series is left out, because it may identify a customer.
-    return Optional.ofNullable(MovedMark.of(envelope.command()))
+    return Optional.ofNullable(MovedMark.of(envelope.command())).filter(_ -> raised.from() < raised.to())
         .map(line ->
             "the high-water mark of %s%s%s was raised from %d to %d"
                 .formatted(

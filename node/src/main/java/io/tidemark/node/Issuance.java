@@ -1,4 +1,7 @@
 package io.tidemark.node;
+import io.tidemark.node.operate.meter.SkipMeters;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 import io.tidemark.core.namespace.NamespaceRecord;
 import io.tidemark.core.state.ClusterRecord;
@@ -46,7 +49,9 @@ final class Issuance implements DrainService.Work {
   /** The interval of the tasks that requests may be waiting for. */
   static final long TICK_MILLIS = 100;
 
-  private static final long SWEEP_MILLIS = 10_000;
+  private static final Logger LOG = LoggerFactory.getLogger(Issuance.class);
+
+ private static final long SWEEP_MILLIS = 10_000;
   private static final long CLOCK_CHECK_MILLIS = 200;
 
   private final Environment environment;
@@ -100,7 +105,11 @@ final class Issuance implements DrainService.Work {
     return new MeteredIssuing(issuing, meters);
   }
 
-  IssuingService service() {
+  SkipMeters skips() {
+ return meters.skips();
+ }
+
+ IssuingService service() {
     return service;
   }
 
@@ -201,6 +210,7 @@ final class Issuance implements DrainService.Work {
   @Override
   public boolean pause(Problem why, long millisMax) throws InterruptedException {
     service.close(why);
+ skips().pause();
     boolean quiet = service.awaitIdle(millisMax);
     IdGenerators open = generators;
     if (open != null) {
@@ -212,8 +222,9 @@ final class Issuance implements DrainService.Work {
   @Override
   public void resume() {
     IdGenerators open = generators;
-    if (open != null) {
-      service.open(open);
+    skips().resume();
+ if (open != null) {
+ service.open(open);
     }
   }
 
@@ -225,10 +236,14 @@ final class Issuance implements DrainService.Work {
    */
   boolean stop(long millisMax) throws InterruptedException {
     service.close(STOPPING);
+ skips().pause();
     boolean quiet = service.awaitIdle(millisMax);
     IdGenerators open = generators;
     if (open != null) {
       open.drop();
+    }
+    if (skips().withheld() > 0) {
+      LOG.info("stopping skips {} unused values of sequences", skips().withheld());
     }
     return quiet;
   }

@@ -1,4 +1,12 @@
 package io.tidemark.node;
+import io.tidemark.core.value.NamespaceKey;
+import io.tidemark.core.value.Precondition;
+import io.tidemark.core.namespace.NamespaceRule;
+import io.tidemark.core.namespace.SequenceRule;
+import io.tidemark.core.namespace.NamespaceOutcome;
+import io.tidemark.core.namespace.NamespaceRecord;
+import java.util.List;
+import io.tidemark.core.value.FieldChange;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
@@ -19,11 +27,10 @@ import org.junit.jupiter.api.Test;
 
 final class ChangeLogTest {
 
-  private static Optional<String> text(TenantId tenant, Command command, Outcome outcome) {
+  private static Optional<String> text(TenantId tenant, Command command, Outcome outcome, FieldChange... changes) {
     return ChangeLog.text(
         new Envelope(
-            new NodeName("n1"), new IncarnationNumber(7), 1, 1, tenant, "", "r-1", 1, command),
-        outcome);
+            new NodeName("n1"), new IncarnationNumber(7), 1, 1, tenant, "", "r-1", 1, command), outcome, List.of(changes));
   }
 
   @Test
@@ -35,6 +42,19 @@ final class ChangeLogTest {
             TenantId.DEFAULT,
             TestCommands.raiseHighWaterMark(orders, PeriodLabel.NONE, 900),
             new LineOutcome.HighWaterMarkRaised(5, 900)));
+  }
+
+  @Test
+  void aChangeIsLoggedOnOneLineWithItsFieldsAndAnUnchangedRuleIsNot() {
+    NamespaceKey key = new NamespaceKey(TenantId.DEFAULT, new NamespaceName("orders"));
+    NamespaceRule rule = NamespaceRule.of(SequenceRule.DEFAULT);
+    Command put = TestCommands.putNamespace(key.name(), rule, Precondition.none());
+    Outcome stored = new NamespaceOutcome.NamespacePut(NamespaceRecord.of(key, 2, 3, rule, NamespaceRecord.PastUse.NONE), false);
+
+    assertEquals(Optional.empty(), text(TenantId.DEFAULT, put, stored));
+    assertEquals(
+        Optional.of("namespace orders was changed: template from none to a?b, labels, generation 3"),
+        text(TenantId.DEFAULT, put, stored, new FieldChange("template", null, "a\nb"), new FieldChange("labels", null, null)));
   }
 
   @Test

@@ -1,4 +1,6 @@
 package io.tidemark.node;
+import io.tidemark.core.value.SkipCause;
+import java.util.function.ObjLongConsumer;
 
 import io.tidemark.clock.Ticker;
 import io.tidemark.core.access.RootKey;
@@ -150,7 +152,8 @@ public final class InMemoryMember implements LocalMember {
   }
 
   @Override
-  public void reserveCountersWith(Proposer proposer) {
+  public void reserveCountersWith(Proposer proposer, ObjLongConsumer<SkipCause> skips) {
+ counters.reportSkipsTo(skips);
     counters.reserveWith(proposer);
   }
 

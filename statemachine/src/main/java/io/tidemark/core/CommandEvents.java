@@ -1,4 +1,7 @@
 package io.tidemark.core;
+import java.util.List;
+import io.tidemark.core.value.FieldChange;
+import io.tidemark.core.value.FeatureLevel;
 
 import io.tidemark.access.Grant;
 import io.tidemark.access.NamePattern;
@@ -50,14 +53,14 @@ final class CommandEvents {
   private CommandEvents() {}
 
   /** Records the events of a successful command that changed the state. */
-  static void recordEvents(Transition transition, Envelope envelope, Outcome outcome) {
+  static void recordEvents(Transition transition, Envelope envelope, Outcome outcome, List<FieldChange> changes) {
     IdEvents.endMinutesOccasionally(transition, envelope);
     Actor actor = EventRules.actor(transition, envelope);
     switch (outcome) {
       case NamespaceOutcome.NamespacePut o -> {
         NamespaceRecord namespace = o.namespace();
         EventText facts = new EventText().put("generation", namespace.generation());
-        add(transition, actor, "namespace." + changed(o.created()), namespace.name(), facts);
+        stored(transition, actor, "namespace", o.created(), namespace.name(), facts, changes);
       }
       case NamespaceOutcome.NamespaceDeleted o ->
           add(transition, actor, "namespace.deleted", o.tombstone().name(), new EventText());
@@ -83,19 +86,19 @@ final class CommandEvents {
           IdEvents.series(transition, actor, c, o);
       case IncarnationOutcome.IncarnationRegistered o ->
           EventRules.started(transition, actor, envelope.proposer(), o.number());
-      case AccessOutcome o -> access(transition, actor, envelope.command(), o);
+      case AccessOutcome o -> access(transition, actor, envelope.command(), o, changes);
       case IdempotentOutcome.Executed o
           when !o.replayed()
               && o.stored().outcome() instanceof AccessOutcome stored
               && envelope.command() instanceof IdempotentCommand.Execute c ->
-          access(transition, actor, c.command(), stored);
+          access(transition, actor, c.command(), stored, changes);
       case IdempotentOutcome.Executed o when !o.replayed() ->
           IdEvents.idempotent(transition, actor, envelope.command(), o.stored().outcome());
       case IdempotentOutcome.RefBound o when !o.replayed() ->
           IdEvents.bound(transition, actor, envelope, o);
       case TransactionOutcome.TransactionStored o when !o.replayed() ->
           TransactionEvents.record(transition, actor, o.transaction());
-      case CompensationOutcome o -> compensation(transition, actor, envelope.command(), o);
+      case CompensationOutcome o -> compensation(transition, actor, envelope.command(), o, changes);
       case LimitOutcome.LimitsSet(HistoryLimits limits) -> {
         EventText facts =
             new EventText()
@@ -105,9 +108,7 @@ final class CommandEvents {
         if (envelope.command() instanceof LimitCommand.SetLimits c && c.secondSpellings()) {
           facts.put("second_spellings", "allowed");
         }
-        Actor ofCluster =
-            new Actor(TenantId.DEFAULT, actor.principal(), actor.requestId(), actor.clockMillis());
-        add(transition, ofCluster, "limits.changed", transition.cluster().clusterId(), facts);
+        EventChain.addChange(transition, ofCluster(actor), "limits.changed", transition.cluster().clusterId(), facts, changes);
       }
       case LeaseOutcome.Leased o when !o.renewed() ->
           lease(transition, actor, "lease.acquired", envelope.command(), o.lease().token());
@@ -120,7 +121,7 @@ final class CommandEvents {
 
   /** Records final states and manual retries. Failed calls are retried and produce no event. */
   private static void compensation(
-      Transition transition, Actor actor, Command command, CompensationOutcome outcome) {
+      Transition transition, Actor actor, Command command, CompensationOutcome outcome, List<FieldChange> changes) {
     switch (outcome) {
       case CompensationOutcome.CompensationStored o when !o.replayed() -> {
         CompensationState state = o.compensation().state();
@@ -136,7 +137,7 @@ final class CommandEvents {
       }
       case CompensationOutcome.CompensationStored ignored -> {}
       case CompensationOutcome.DestinationPut o ->
-          add(transition, actor, "destination." + changed(o.created()), o.name(), none());
+          stored(transition, actor, "destination", o.created(), o.name(), none(), changes);
       case CompensationOutcome.DestinationDeleted o ->
           add(transition, actor, "destination.deleted", o.name(), none());
     }
@@ -154,7 +155,7 @@ final class CommandEvents {
   }
 
   private static void access(
-      Transition transition, Actor actor, Command command, AccessOutcome outcome) {
+      Transition transition, Actor actor, Command command, AccessOutcome outcome, List<FieldChange> changes) {
     switch (outcome) {
       case AccessOutcome.ApiKeyStored o when command instanceof AccessCommand.ResetRootKey ->
           add(transition, actor, "access.reset", o.key().id(), none());
@@ -172,26 +173,24 @@ final class CommandEvents {
           facts.put("root_key", c.id().value());
         }
         String mode = o.access().mode().name().toLowerCase(Locale.ROOT);
-        EventChain.add(transition, actor, "access.changed", mode, facts);
+        EventChain.addChange(transition, actor, "access.changed", mode, facts, changes);
       }
       case AccessOutcome.TenantStored o -> {
-        String action =
-            switch (command) {
-              case TenantCommand.SetSuspended c -> c.suspended() ? "suspended" : "resumed";
-              case TenantCommand.Undelete _ -> "undeleted";
-              default -> changed(o.created());
-            };
-        add(transition, actor, "tenant." + action, o.tenant().name(), none());
+        TenantId name = o.tenant().name();
+        switch (command) {
+          case TenantCommand.SetSuspended c -> add(transition, actor, c.suspended() ? "tenant.suspended" : "tenant.resumed", name, none());
+          case TenantCommand.Undelete _ -> add(transition, actor, "tenant.undeleted", name, none());
+          default -> {
+            // A root key may act in one tenant while it changes the quotas of another.
+            boolean foreign = !actor.tenant().equals(name) && transition.featureLevel() >= FeatureLevel.DESCRIBED_CHANGES;
+            stored(transition, foreign ? ofCluster(actor) : actor, "tenant", o.created(), name, none(), changes);
+          }
+        }
       }
       case AccessOutcome.TenantDeleted o ->
           add(transition, actor, "tenant.deleted", o.tenant(), none());
       case TokenOutcome.TokenIssuerStored o ->
-          add(
-              transition,
-              actor,
-              "token_issuer." + changed(o.created()),
-              o.tokenIssuer().name(),
-              claims(o.tokenIssuer().trusted().claims()));
+          stored(transition, actor, "token_issuer", o.created(), o.tokenIssuer().name(), claims(o.tokenIssuer().trusted().claims()), changes);
       case TokenOutcome.TokenIssuerDeleted o ->
           add(transition, actor, "token_issuer.deleted", o.name(), none());
       case AccessOutcome.ApiKeyUseNoted ignored -> {}
@@ -207,22 +206,20 @@ final class CommandEvents {
 
   private static EventText grants(ApiKeyRecord key) {
     return new EventText()
-        .put(
-            "grants",
-            key.terms().grants().list().stream()
-                .map(CommandEvents::text)
-                .collect(Collectors.joining("; ")))
+        .put("grants", ObjectFields.text(key.terms().grants()))
         .put("ends", key.lifetime().endMillis());
   }
 
-  private static String text(Grant grant) {
-    return grant.role().word()
-        + " "
-        + grant.namespaces().stream().map(NamePattern::text).collect(Collectors.joining(","));
+  private static Actor ofCluster(Actor actor) {
+    return new Actor(TenantId.DEFAULT, actor.principal(), actor.requestId(), actor.clockMillis());
   }
 
-  private static String changed(boolean created) {
-    return created ? "created" : "changed";
+  private static void stored(Transition transition, Actor actor, String subject, boolean created, Object object, EventText facts, List<FieldChange> changes) {
+    if (created) {
+      add(transition, actor, subject + ".created", object, facts);
+    } else {
+      EventChain.addChange(transition, actor, subject + ".changed", object.toString(), facts, changes);
+    }
   }
 
   private static void add(

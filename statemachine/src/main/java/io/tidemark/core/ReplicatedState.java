@@ -1,4 +1,6 @@
 package io.tidemark.core;
+import io.tidemark.core.command.Effects;
+import io.tidemark.core.value.FieldChange;
 
 import io.tidemark.core.access.TenantRecord;
 import io.tidemark.core.archive.ArchiveRules;
@@ -96,12 +98,15 @@ public final class ReplicatedState {
       Envelope envelope =
           proposed.by(PersonRecord.nameOf(transition, proposed.tenant(), proposed.principal()));
       int written = transition.written();
+      ObjectFields before = ObjectFields.of(transition, envelope);
       Outcome outcome = rules.decide(transition, envelope);
+      List<FieldChange> changes = List.of();
       if (outcome instanceof Rejected) {
         transition.rollBack();
       } else {
         if (transition.written() > written) {
-          CommandEvents.recordEvents(transition, envelope, outcome);
+          changes = before.changesTo(ObjectFields.of(transition, envelope));
+          CommandEvents.recordEvents(transition, envelope, outcome, changes);
         }
         transition.commit();
       }
@@ -109,8 +114,7 @@ public final class ReplicatedState {
           new Reply(
               envelope.incarnation(),
               envelope.nonce(),
-              transition.replicatedTimeMillis(),
-              outcome));
+              transition.replicatedTimeMillis(), outcome, Effects.of(changes, transition.takeSkips())));
     }
     transition.finish(position);
     return List.copyOf(replies);

@@ -1,4 +1,5 @@
 package io.tidemark.tools.event;
+import io.tidemark.core.value.FieldChange;
 
 import io.tidemark.http.api.event.Event;
 import io.tidemark.http.json.ApiJson;
@@ -34,7 +35,7 @@ import picocli.CommandLine.Spec;
 final class EventsListCommand implements Callable<Integer> {
 
   private static final List<String> HEADER =
-      List.of("TIME", "ACTION", "OBJECT", "PRINCIPAL", "REQUEST", "IDS");
+      List.of("TIME", "ACTION", "OBJECT", "PRINCIPAL", "REQUEST", "DETAILS");
 
   @Spec private CommandSpec spec;
   @Mixin private ClientOptions client;
@@ -102,7 +103,7 @@ final class EventsListCommand implements Callable<Integer> {
               event.object(),
               event.principal(),
               event.requestId(),
-              ids(event));
+              details(event));
       // Scripts rely on the number of plain columns.
       rows.add(
           client.output() == ClientOptions.Output.PLAIN
@@ -112,6 +113,13 @@ final class EventsListCommand implements Callable<Integer> {
     return client.output() == ClientOptions.Output.PLAIN
         ? Columns.tabbed(rows)
         : Columns.aligned(HEADER, rows);
+  }
+
+  private static @Nullable String details(Event event) {
+    List<Event.ChangedField> changes = event.changes();
+    return changes == null
+        ? ids(event)
+        : changes.stream().map(each -> new FieldChange(each.field(), each.from(), each.to()).toString()).collect(Collectors.joining(", "));
   }
 
   private static @Nullable String ids(Event event) {

@@ -100,6 +100,9 @@ public final class GapsCommand implements Callable<Integer> {
     StringBuilder text =
         new StringBuilder(
             "\n%d issued, %d explained, ".formatted(report.issued(), report.explained()));
+    if (report.unconfirmed() != null) {
+      text.append(report.unconfirmed()).append(" reserved without a document (issued or skipped), ");
+    }
     if (report.external() > 0) {
       text.append(report.external()).append(" external, ");
     }

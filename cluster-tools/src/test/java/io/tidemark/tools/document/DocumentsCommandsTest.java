@@ -148,6 +148,15 @@ final class DocumentsCommandsTest {
   }
 
   @Test
+  void theGapReportDoesNotCallReservedNumbersIssued() {
+    node.first("""
+        {"name":"orders","issued":"0","unconfirmed":"3546","explained":"0","gaps":[]}\
+        """);
+    String table = run("gaps", "orders").out();
+    assertTrue(table.contains("0 issued, 0 explained, 3546 reserved without a document"), table);
+  }
+
+  @Test
   void theGapReportSelectsASeriesCountsExternalNumbersAndWritesForExcel() {
     String report =
         """

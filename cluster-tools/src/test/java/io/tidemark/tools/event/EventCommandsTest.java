@@ -79,6 +79,18 @@ final class EventCommandsTest {
   }
 
   @Test
+  void theTableShowsWhatAChangeChanged() {
+    String line =
+        """
+        {"id":"c-1","changes":[{"field":"retention","from":"9d","to":"1d"},{"field":"labels"}]}
+        """;
+    try (FakeNode node = FakeNode.answering(200, line)) {
+      CommandRun table = run("events", "list", "--limit=1", "--endpoints", node.url());
+      assertTrue(table.out().endsWith("retention from 9d to 1d, labels\n"), table::out);
+    }
+  }
+
+  @Test
   void missingEventsAreReported() throws IOException {
     List<String> all = Files.readAllLines(file);
     all.remove(4);

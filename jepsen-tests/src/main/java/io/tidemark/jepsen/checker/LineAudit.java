@@ -27,7 +27,8 @@ public final class LineAudit {
   /** Returns the number of values that the gap report's totals account for. */
   public static long reportedTotal(JsonNode audit) {
     return audit.path("issued").asLong()
-        + audit.path("explained").asLong()
+        + audit.path("unconfirmed").asLong(0)
+ + audit.path("explained").asLong()
         + audit.path("unexplained").asLong()
         + audit.path("external").asLong();
   }

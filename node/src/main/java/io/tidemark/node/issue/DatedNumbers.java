@@ -1,4 +1,6 @@
 package io.tidemark.node.issue;
+import io.tidemark.node.log.counter.CounterReason;
+import io.tidemark.core.value.SkipCause;
 
 import io.tidemark.core.command.Command;
 import io.tidemark.core.command.Outcome;
@@ -121,6 +123,7 @@ public final class DatedNumbers {
           || isOf(period, rule, ids.getFirst())) {
         return present;
       }
+      context.metrics().skipped(SkipCause.DROPPED, count);
     }
     return reserve(namespace, rule, placement, count);
   }
@@ -184,11 +187,15 @@ public final class DatedNumbers {
         leaderTracker.await(
             context.proposer().attempt(command, RequestContext.ofNode(namespace.tenant())),
             leaderTracker.deadlineNanos());
-    if (generators.isDropped()) {
+    ReservationResult.countIfLost(context, proposal, count);
+ if (generators.isDropped()) {
       return Result.failure(ReservationResult.dropped());
     }
     if (proposal instanceof Proposal.Decided(_, LineOutcome.RangeReserved reserved, _)) {
       context.metrics().issued(Kind.SEQUENCE, count);
+      if (rule.mode() == SequenceMode.MONOTONIC) {
+        context.metrics().counterServed(reasonOf(rule), 1);
+      }
       context.metrics().committed(context.ticker().nanos() - begun);
       SequencePrinting printing = context.printing();
       return Result.of(
@@ -215,6 +222,13 @@ public final class DatedNumbers {
     return outside || ReservationResult.isStale(proposal)
         ? null
         : Result.failure(refusal(proposal, span));
+  }
+
+  private static CounterReason reasonOf(SequenceRule rule) {
+    if (rule.hasSeries()) {
+      return CounterReason.SERIES;
+    }
+    return rule.numbering().chronological() ? CounterReason.RULE : CounterReason.DATE;
   }
 
   static Problem refusal(Proposal proposal, PeriodSpan span) {

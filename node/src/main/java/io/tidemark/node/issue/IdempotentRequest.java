@@ -1,4 +1,7 @@
 package io.tidemark.node.issue;
+import io.tidemark.node.log.counter.CounterReason;
+import io.tidemark.core.namespace.SequenceMode;
+import org.jspecify.annotations.Nullable;
 
 import io.tidemark.core.command.Outcome;
 import io.tidemark.core.command.RejectionReason;
@@ -69,6 +72,9 @@ final class IdempotentRequest {
   /** Whether this node has applied everything that was committed before the request arrived. */
   private boolean caughtUp;
 
+ /** Whether the last proposal was for a {@code monotonic} sequence. */
+ private boolean ofCounter;
+
   IdempotentRequest(IssueRequest request, FreshIds freshIds) {
     this.request = request;
     this.context = freshIds.generators().context();
@@ -90,6 +96,9 @@ final class IdempotentRequest {
     CompletableFuture<Result<IssuedIds>> issued =
         ready.isPresent() ? proposeAsync(ready.get()) : blocking.run(this::run);
     return issued.whenComplete((result, _) -> {
+      if (ofCounter && result instanceof Result.Success) {
+        context.metrics().counterServed(request.idempotency() == null ? CounterReason.SERIES : CounterReason.IDEMPOTENT, 1);
+      }
       if (result instanceof Result.Success<IssuedIds>(IssuedIds ids) && !ids.replayed()) {
         context.metrics().committed(context.ticker().nanos() - begun);
       }
@@ -125,7 +134,8 @@ final class IdempotentRequest {
 
   /** Proposes the command once. If that doesn't settle the request, it continues on a thread. */
   private CompletableFuture<Result<IssuedIds>> proposeAsync(Propose step) {
-    mayHaveEffect = true;
+ mayHaveEffect = true;
+ ofCounter = isCounter(step.namespace());
     return context
         .proposer()
         .propose(step.command(), nonce, request.context())
@@ -190,6 +200,7 @@ final class IdempotentRequest {
   }
 
   private Verdict proposeUntilDecided(Propose step) {
+ ofCounter = isCounter(step.namespace());
     while (true) {
       Proposal proposal =
           context
@@ -224,6 +235,11 @@ final class IdempotentRequest {
       // The command is idempotent, so it is safe to retry.
       LockSupport.parkNanos(RETRY_NANOS);
     }
+  }
+
+  private static boolean isCounter(@Nullable NamespaceRecord namespace) {
+    SequenceRule rule = namespace == null ? null : namespace.rule().sequence();
+    return rule != null && rule.mode() == SequenceMode.MONOTONIC;
   }
 
   private boolean isPastDeadline() {

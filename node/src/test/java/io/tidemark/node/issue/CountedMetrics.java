@@ -1,4 +1,8 @@
 package io.tidemark.node.issue;
+import io.tidemark.core.value.SkipCause;
+import io.tidemark.node.log.counter.CounterReason;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 
 import io.tidemark.core.namespace.Kind;
 import io.tidemark.node.issue.support.IssuingMetrics;
@@ -12,6 +16,18 @@ public final class CountedMetrics implements IssuingMetrics {
   final AtomicLong failed = new AtomicLong();
   public final AtomicLong clockRefusals = new AtomicLong();
   final AtomicLong waits = new AtomicLong();
+  public final Map<CounterReason, Integer> counterRequests = new ConcurrentHashMap<>();
+  public final Map<SkipCause, Long> skips = new ConcurrentHashMap<>();
+
+  @Override
+  public void counterServed(CounterReason reason, int requests) {
+    counterRequests.merge(reason, requests, Integer::sum);
+  }
+
+  @Override
+  public void skipped(SkipCause cause, long values) {
+    skips.merge(cause, values, Long::sum);
+  }
 
   @Override
   public void issued(Kind kind, int count) {

@@ -118,6 +118,14 @@ public final class TokenRules {
     if (stored == null && transition.isNearlyFull(TokenIssuerRecord.TABLE)) {
       return Rejected.of(RejectionReason.LIMIT_REACHED, "there is no room for another issuer");
     }
+    if (stored != null
+        && stored.tenant().equals(envelope.tenant())
+        && stored.trusted().equals(trusted)
+        && stored.keys().equals(command.keys())
+        && stored.matchesClientId()
+        && transition.featureLevel() >= FeatureLevel.DESCRIBED_CHANGES) {
+      return new TokenOutcome.TokenIssuerStored(stored, false);
+    }
     return store(
         transition,
         new TokenIssuerRecord(

@@ -1,4 +1,8 @@
 package io.tidemark.core.archive;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
+import io.tidemark.core.value.FieldChange;
 
 import io.tidemark.core.archive.ArchiveRecord.Pending;
 import io.tidemark.core.archive.ArchiveRecord.RestoreMark;
@@ -189,14 +193,25 @@ public final class ArchiveRules {
     Pending pending = next.pending();
     ArchiveMode mode = pending == null ? next.mode() : pending.mode();
     EventChain.Actor caller = EventRules.actor(transition, envelope);
-    EventChain.add(
-        transition,
-        new EventChain.Actor(
+    EventChain.addChange( transition, new EventChain.Actor(
             TenantId.DEFAULT, caller.principal(), caller.requestId(), caller.clockMillis()),
         action,
         next.id(),
-        new EventText().put("mode", mode.word()));
+        new EventText().put("mode", mode.word()), changes(ArchiveRecord.of(transition.view()), next));
     return store(next);
+  }
+
+  private static List<FieldChange> changes(@Nullable ArchiveRecord before, ArchiveRecord next) {
+    return Stream.of(
+            new FieldChange("mode", before == null ? null : before.mode().word(), next.mode().word()),
+            new FieldChange("pending_mode", before == null ? null : pendingMode(before), pendingMode(next)))
+        .filter(change -> !Objects.equals(change.from(), change.to()))
+        .toList();
+  }
+
+  private static @Nullable String pendingMode(ArchiveRecord archive) {
+    Pending pending = archive.pending();
+    return pending == null ? null : pending.mode().word();
   }
 
   private Outcome store(ArchiveRecord next) {

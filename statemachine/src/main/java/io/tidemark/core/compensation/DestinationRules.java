@@ -1,4 +1,5 @@
 package io.tidemark.core.compensation;
+import io.tidemark.core.value.FeatureLevel;
 
 import io.tidemark.access.Permission;
 import io.tidemark.core.access.AccessRules;
@@ -52,9 +53,10 @@ public final class DestinationRules {
               now + DestinationRecord.OVERLAP_MILLIS,
               now);
     } else {
-      next =
-          new DestinationRecord(
-              command.url(), stored.secret(), stored.former(), stored.formerEndMillis(), now);
+      if (command.url().equals(stored.url()) && transition.featureLevel() >= FeatureLevel.DESCRIBED_CHANGES) {
+        return new CompensationOutcome.DestinationPut(command.name(), stored, false);
+      }
+      next = new DestinationRecord( command.url(), stored.secret(), stored.former(), stored.formerEndMillis(), now);
     }
     transition.put(DestinationRecord.TABLE, key, next);
     return new CompensationOutcome.DestinationPut(command.name(), next, stored == null);

@@ -1,4 +1,7 @@
 package io.tidemark.core.event;
+import java.util.List;
+import io.tidemark.core.value.FieldChange;
+import io.tidemark.core.value.FeatureLevel;
 
 import io.tidemark.core.fault.BrokenInvariantException;
 import io.tidemark.core.state.EventHead;
@@ -49,6 +52,27 @@ public final class EventChain {
   public static void add(
       Transition transition, Actor actor, String action, String object, EventText facts) {
     add(transition, actor, action, object, DONE, facts);
+  }
+
+  /**
+   * Appends the event of a change, with the former and the new value of each field. If no field
+   * has changed, there is no event.
+   */
+  public static void addChange(
+      Transition transition, Actor actor, String action, String object, EventText facts, List<FieldChange> changes) {
+    if (transition.featureLevel() < FeatureLevel.DESCRIBED_CHANGES) {
+      add(transition, actor, action, object, facts);
+    } else if (!changes.isEmpty()) {
+      add(transition, actor, action, object, facts.put("changes", changes.stream().map(EventChain::text).toList()));
+    }
+  }
+
+  private static EventText text(FieldChange change) {
+    EventText text = new EventText().put("field", change.field());
+    if (change.from() != null) {
+      text.put("from", change.from());
+    }
+    return change.to() == null ? text : text.put("to", change.to());
   }
 
   /** Appends an event. */

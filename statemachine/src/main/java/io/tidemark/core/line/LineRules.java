@@ -1,4 +1,5 @@
 package io.tidemark.core.line;
+import io.tidemark.core.value.SkipCause;
 
 import io.tidemark.core.command.Envelope;
 import io.tidemark.core.command.Outcome;
@@ -300,6 +301,13 @@ public final class LineRules {
     }
     begin(transition, key, from, namespace);
     transition.put(LineRecord.TABLE, key, to);
+    LastRange last = from.lastRange();
+    SequenceRule rule = namespace.rule().sequence();
+    if (rule != null
+        && last.leaderTerm() != transition.position().term()
+        && from.showsRangeOf(last.leaderTerm())) {
+      transition.noteSkip(SkipCause.FAILOVER, (last.end() - last.first()) / rule.step());
+    }
   }
 
   /** Stores a line unless it is stored already, and explains the values that a restore skipped. */

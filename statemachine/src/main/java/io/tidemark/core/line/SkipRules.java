@@ -1,4 +1,5 @@
 package io.tidemark.core.line;
+import io.tidemark.core.value.SkipCause;
 
 import io.tidemark.core.command.Envelope;
 import io.tidemark.core.command.Outcome;
@@ -151,6 +152,7 @@ public final class SkipRules {
     LineRules.passOver(
         transition, key, from, gap(transition, envelope, namespace, command, series, to));
     LineRules.raiseMark(transition, key, line, line.raisedBy(envelope, to), namespace);
+    noteRaise(transition, command, (to - from) / rule.step());
     NamespaceRules.markReserved(transition, namespace);
     return new LineOutcome.HighWaterMarkRaised(from, to);
   }
@@ -190,7 +192,15 @@ public final class SkipRules {
         transition, key, from, gap(transition, envelope, namespace, command, "", to));
     long total = line.reservedTotal() - (to - from) / rule.step();
     transition.put(LineRecord.TABLE, key, line.withMark(line.highWaterMark(), total));
+    noteRaise(transition, command, (to - from) / rule.step());
     return new LineOutcome.HighWaterMarkRaised(from, to);
+  }
+
+  /** The values of the other causes may have been issued elsewhere. */
+  private static void noteRaise(Transition transition, LineCommand.SkipValues command, long values) {
+    if (command.cause() == GapRecord.Cause.RAISED) {
+      transition.noteSkip(SkipCause.RAISE, values);
+    }
   }
 
   private static Rejected notHeld(long from, long to) {

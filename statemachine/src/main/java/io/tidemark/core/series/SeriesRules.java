@@ -1,4 +1,5 @@
 package io.tidemark.core.series;
+import io.tidemark.core.value.SkipCause;
 
 import io.tidemark.core.command.Envelope;
 import io.tidemark.core.command.Outcome;
@@ -212,6 +213,7 @@ public final class SeriesRules {
     if (to <= mark) {
       return to < mark || stored.raised() ? notRaised(index, mark) : null;
     }
+    transition.noteSkip(SkipCause.RAISE, (to - mark) / rule.step());
     return command.ifPresent() == SeriesCommand.IfPresent.RAISE
         ? store(key, stored, stored.name(), to, true, ProposalId.of(envelope))
         : Rejected.of(
@@ -232,7 +234,8 @@ public final class SeriesRules {
           ? new LineOutcome.HighWaterMarkRaised(from, from)
           : notRaised(0, from);
     }
-    Rejected refusal = store(key, stored, command.series(), to, true, ProposalId.of(envelope));
+    transition.noteSkip(SkipCause.RAISE, (to - from) / rule.step());
+ Rejected refusal = store(key, stored, command.series(), to, true, ProposalId.of(envelope));
     return refusal != null ? refusal : new LineOutcome.HighWaterMarkRaised(from, to);
   }
 

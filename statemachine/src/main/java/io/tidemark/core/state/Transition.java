@@ -1,4 +1,8 @@
 package io.tidemark.core.state;
+import java.util.List;
+import java.util.stream.Stream;
+import io.tidemark.core.command.Effects;
+import io.tidemark.core.value.SkipCause;
 
 import io.tidemark.core.command.Entry;
 import io.tidemark.core.command.Envelope;
@@ -57,6 +61,9 @@ public final class Transition {
   private int featureLevel;
   private @Nullable EventHead events;
   private boolean eventsChanged;
+
+  /** What the current command has skipped. */
+  private List<Effects.Skip> skips = List.of();
 
   /** Whether replicated time was already computed from the stored clocks in this entry. */
   private boolean timed;
@@ -128,6 +135,20 @@ public final class Transition {
   /** Commits the current command's changes. */
   public void commit() {
     undo.clear();
+  }
+
+  /** Notes values that the current command skips, unless it is rejected. No decision depends on them. */
+  public void noteSkip(SkipCause cause, long values) {
+    List<Effects.Skip> earlier = skips;
+    skips = Stream.concat(earlier.stream(), Stream.of(new Effects.Skip(cause, values))).toList();
+    undo.push(() -> skips = earlier);
+  }
+
+  /** Returns and forgets the skips of the command that has ended. */
+  public List<Effects.Skip> takeSkips() {
+    List<Effects.Skip> taken = skips;
+    skips = List.of();
+    return taken;
   }
 
   /** Rolls back the current command's changes. */

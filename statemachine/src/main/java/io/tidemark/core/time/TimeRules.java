@@ -1,4 +1,6 @@
 package io.tidemark.core.time;
+import java.util.List;
+import io.tidemark.core.value.FieldChange;
 
 import io.tidemark.core.access.AccessCommand;
 import io.tidemark.core.archive.ArchiveCommand;
@@ -86,11 +88,10 @@ public final class TimeRules {
     if (step.limitMillis() != millis || step.limitsJumps(transition.featureLevel()) != resets) {
       transition.put(
           TimeStepRecord.TABLE, OneRow.KEY, step.withLimit(millis, recordsChoice && !resets));
-      addEvent(
-          transition,
-          envelope,
-          "time.limited",
-          new EventText().put("step_limit_millis", limit.millis()));
+      long former = step.limitsJumps(transition.featureLevel()) ? 0 : step.limitMillis();
+      EventChain.addChange(transition, actor(transition, envelope), "time.limited", transition.cluster().clusterId(),
+          new EventText().put("step_limit_millis", limit.millis()),
+          List.of(new FieldChange("step_limit_millis", Long.toString(former), Long.toString(limit.millis()))));
     }
     return running(transition);
   }
@@ -111,7 +112,7 @@ public final class TimeRules {
     }
     long stepMillis = step.heldMillis() - transition.replicatedTimeMillis();
     transition.takeHeldStep();
-    addEvent(transition, envelope, "time.accepted", new EventText().put("step_millis", stepMillis));
+    EventChain.add(transition, actor(transition, envelope), "time.accepted", transition.cluster().clusterId(), new EventText().put("step_millis", stepMillis));
     return running(transition);
   }
 
@@ -120,14 +121,8 @@ public final class TimeRules {
         transition.replicatedTimeMillis(), TimeStepRecord.of(transition.view()).limitMillis());
   }
 
-  private static void addEvent(
-      Transition transition, Envelope envelope, String action, EventText facts) {
+  private static Actor actor(Transition transition, Envelope envelope) {
     Actor caller = EventRules.actor(transition, envelope);
-    EventChain.add(
-        transition,
-        new Actor(TenantId.DEFAULT, caller.principal(), caller.requestId(), caller.clockMillis()),
-        action,
-        transition.cluster().clusterId(),
-        facts);
+    return new Actor(TenantId.DEFAULT, caller.principal(), caller.requestId(), caller.clockMillis());
   }
 }

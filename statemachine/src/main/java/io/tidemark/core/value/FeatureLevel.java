@@ -300,6 +300,9 @@ public final class FeatureLevel {
   /** Enables the kind {@code timestamp}. */
   public static final int TIMESTAMPS = 14;
 
+  /** Enables the changed fields in events, and ignoring a write that changes nothing. */
+  public static final int DESCRIBED_CHANGES = 14;
+
   /**
    * The lowest level at which a node serves: that of the previous release. Only the core must know
    * the levels below it, to replay old logs.

@@ -18,6 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param object the object acted on
  * @param outcome {@code done} or {@code refused}
  * @param requestId the id of the request that caused it
+ * @param changes the fields that a change has replaced
  * @param ids with {@code include_ids}, the numbers that it is about, as far as the register has
  *     them
  * @param lost sent on its own if events after the requested one are no longer retained
@@ -34,7 +35,8 @@ public record Event(
     @Nullable String object,
     @Nullable String outcome,
     @Nullable String requestId,
-    @Nullable List<PrintedIds> ids,
+    @Nullable List<ChangedField> changes,
+ @Nullable List<PrintedIds> ids,
     @Nullable Object lost,
     @Nullable Object forked) {
 
@@ -47,4 +49,13 @@ public record Event(
    * @param ref the reference of a single document, unless it was erased
    */
   public record PrintedIds(String namespace, String first, String last, @Nullable String ref) {}
+
+  /**
+   * A field that was changed. If its values are confidential, both are absent.
+   *
+   * @param field its name in the API
+   * @param from the former value; absent if it was not set
+   * @param to the new value; absent if it is no longer set
+   */
+  public record ChangedField(String field, @Nullable String from, @Nullable String to) {}
 }

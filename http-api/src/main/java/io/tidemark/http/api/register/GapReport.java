@@ -1,4 +1,5 @@
 package io.tidemark.http.api.register;
+import com.fasterxml.jackson.annotation.JsonInclude;
 
 import io.swagger.v3.oas.annotations.media.Schema;
 import io.tidemark.core.value.NamespaceName;
@@ -15,6 +16,8 @@ import org.jspecify.annotations.Nullable;
  * @param period null if the sequence never resets, or the report covers all periods
  * @param series the requested series; null if none was given
  * @param issued how many numbers are assigned to documents
+ * @param unconfirmed how many numbers were reserved without a document, and so were issued, were
+ *     skipped or are still held; absent if there are none, as in every gapless sequence
  * @param explained how many numbers are in gaps, across all pages, except external and unexplained
  *     ones
  * @param unexplained how many numbers an import skipped, and nobody has given a reason for
@@ -36,6 +39,7 @@ public record GapReport(
     @Nullable String period,
     @Nullable String series,
     @LongAsString long issued,
+ @JsonInclude(JsonInclude.Include.NON_NULL) @LongAsString @Nullable Long unconfirmed,
     @LongAsString long explained,
     @LongAsString long unexplained,
     @LongAsString long external,
@@ -56,7 +60,7 @@ public record GapReport(
         name.value(),
         report.period().orElse(null),
         series,
-        report.issued(),
+        report.issued(), report.unconfirmed() == 0 ? null : report.unconfirmed(),
         report.explained(),
         report.unexplained(),
         report.external(),

@@ -1,4 +1,5 @@
 package io.tidemark.node.cluster.counter;
+import io.tidemark.node.log.counter.CounterReason;
 
 import io.tidemark.core.value.NodeName;
 import io.tidemark.node.cluster.read.ReadIndexes;
@@ -93,7 +94,7 @@ public final class CounterRoute {
         })
         .whenComplete((leads, thrown) -> {
           if (thrown != null || !leads) {
-            group.forEach(CounterCall::decline);
+            group.forEach(each -> each.decline(CounterReason.NO_LEADER));
           }
         });
   }

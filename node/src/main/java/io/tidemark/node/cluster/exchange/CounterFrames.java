@@ -1,4 +1,7 @@
 package io.tidemark.node.cluster.exchange;
+import io.tidemark.node.log.counter.CounterReason;
+import io.tidemark.node.log.counter.CounterResponse;
+import java.util.stream.Stream;
 
 import com.fasterxml.jackson.annotation.JsonFormat;
 import io.tidemark.core.value.IdRange;
@@ -145,30 +148,37 @@ public final class CounterFrames {
   /**
    * @param index the position of its request in the group
    * @param step 0 if the request was declined
+   * @param reason the name of a {@link CounterReason}; null for the usual one, and from 1.4.0
    */
   @JsonFormat(shape = JsonFormat.Shape.ARRAY)
   record Result(
-      int index, long first, long end, long step, long replicatedMillis, boolean mayFollowRaise) {
+      int index, long first, long end, long step, long replicatedMillis, boolean mayFollowRaise, @Nullable String reason) {
 
-    static Result of(int index, Optional<CounterValues> response) {
-      if (response.isEmpty()) {
-        return new Result(index, 0, 0, 0, 0, false);
+    static Result of(int index, CounterResponse response) {
+      String reason = response.reason() == CounterReason.HELD ? null : response.reason().name();
+      if (response.values().isEmpty()) {
+        return new Result(index, 0, 0, 0, 0, false, reason);
       }
-      IdRange range = response.get().range();
+      CounterValues values = response.values().get();
+      IdRange range = values.range();
       return new Result(
           index,
           range.first(),
           range.end(),
           range.step(),
-          response.get().replicatedMillis(),
-          response.get().mayFollowRaise());
+          values.replicatedMillis(), values.mayFollowRaise(), reason);
     }
 
-    Optional<CounterValues> toResponse() {
+    CounterResponse toResponse() {
       return step == 0
-          ? Optional.empty()
-          : Optional.of(
-              new CounterValues(new IdRange(first, end, step), replicatedMillis, mayFollowRaise));
+          ? CounterResponse.declined(reasonOr(CounterReason.NO_RESPONSE))
+          : CounterResponse.served(new CounterValues(new IdRange(first, end, step), replicatedMillis, mayFollowRaise), reasonOr(CounterReason.HELD));
+    }
+
+    private CounterReason reasonOr(CounterReason usual) {
+      return reason == null
+          ? usual
+          : Stream.of(CounterReason.values()).filter(known -> known.name().equals(reason)).findAny().orElse(usual);
     }
   }
 }

@@ -1,4 +1,5 @@
 package io.tidemark.node.cluster.exchange;
+import io.tidemark.node.log.counter.CounterReason;
 
 import io.tidemark.clock.Ticker;
 import io.tidemark.node.cluster.exchange.CounterFrames.Item;
@@ -67,8 +68,8 @@ final class CounterStream extends ClientCall.Listener<Response> {
       this.resultsMissing = calls.size();
     }
 
-    void abandon() {
-      calls.forEach(CounterCall::decline);
+    void abandon(CounterReason reason) {
+      calls.forEach(each -> each.decline(reason));
       first.complete(NONE);
     }
   }
@@ -90,7 +91,9 @@ final class CounterStream extends ClientCall.Listener<Response> {
   CompletableFuture<Response> send(long term, List<CounterCall> calls) {
     Group group = new Group(calls, term, ticker.nanos());
     List<Item> items = calls.stream().map(each -> Item.of(each.request())).toList();
+    boolean full;
     synchronized (this) {
+      full = !ended;
       if (!ended && unanswered < UNANSWERED_MAX) {
         unanswered++;
         pending.put(nextId, group);
@@ -98,7 +101,7 @@ final class CounterStream extends ClientCall.Listener<Response> {
         return group.first;
       }
     }
-    group.abandon();
+    group.abandon(full ? CounterReason.OVERLOAD : CounterReason.NO_RESPONSE);
     return group.first;
   }
 
@@ -141,7 +144,7 @@ final class CounterStream extends ClientCall.Listener<Response> {
       pending.clear();
       call.cancel("the stream is no longer used", null);
     }
-    abandoned.forEach(Group::abandon);
+    abandoned.forEach(group -> group.abandon(CounterReason.NO_RESPONSE));
   }
 
   @Override

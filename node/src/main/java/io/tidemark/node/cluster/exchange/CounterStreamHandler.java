@@ -1,4 +1,5 @@
 package io.tidemark.node.cluster.exchange;
+import io.tidemark.node.log.counter.CounterReason;
 
 import io.tidemark.core.value.NodeName;
 import io.tidemark.node.cluster.exchange.CounterFrames.Request;
@@ -100,7 +101,7 @@ final class CounterStreamHandler extends ServerCall.Listener<Request> {
   /** Declines a group that doesn't fit the issuers' share of the heap. */
   private CompletableFuture<?> sendForIssuer(List<CounterCall> group) {
     if (!issuers.tryAcquire(group.size() * ITEM_BYTES)) {
-      group.forEach(CounterCall::decline);
+      group.forEach(each -> each.decline(CounterReason.OVERLOAD));
       return CompletableFuture.completedFuture(null);
     }
     for (CounterCall each : group) {

@@ -1,4 +1,6 @@
 package io.tidemark.node.cluster.member;
+import io.tidemark.core.value.SkipCause;
+import java.util.function.ObjLongConsumer;
 
 import io.tidemark.core.access.RootKey;
 import io.tidemark.core.access.TokenIssuerName;
@@ -34,7 +36,7 @@ public interface LocalMember extends ReplicatedLog, StateReader {
   OrderedCounters counters();
 
   /** Lets this member reserve for those counters while it leads, once its process is registered. */
-  void reserveCountersWith(Proposer proposer);
+  void reserveCountersWith(Proposer proposer, ObjLongConsumer<SkipCause> skips);
 
   /** Returns the interface for requests to other members. */
   Peers peers();

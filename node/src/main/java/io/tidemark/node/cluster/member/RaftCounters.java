@@ -1,4 +1,5 @@
 package io.tidemark.node.cluster.member;
+import io.tidemark.node.log.counter.CounterReason;
 
 import io.tidemark.clock.Ticker;
 import io.tidemark.core.value.NodeName;
@@ -137,7 +138,7 @@ final class RaftCounters implements CounterRoute.Member, ReadIndexes.Raft, Count
   public CompletableFuture<?> forward(NodeName leader, long term, List<CounterCall> group) {
     HostPort address = division.voters().get(leader);
     if (address == null) {
-      group.forEach(CounterCall::decline);
+      group.forEach(each -> each.decline(CounterReason.NO_LEADER));
       return CompletableFuture.completedFuture(null);
     }
     return streams.send(leader, address, term, group);

@@ -1,4 +1,6 @@
 package io.tidemark.node.cluster.member;
+import io.tidemark.core.value.SkipCause;
+import java.util.function.ObjLongConsumer;
 
 import io.tidemark.clock.Ticker;
 import io.tidemark.core.access.RootKey;
@@ -379,7 +381,8 @@ public final class RaftMember implements LocalMember, AutoCloseable {
   }
 
   @Override
-  public void reserveCountersWith(Proposer proposer) {
+  public void reserveCountersWith(Proposer proposer, ObjLongConsumer<SkipCause> skips) {
+ counters.held().reportSkipsTo(skips);
     counters.held().reserveWith(proposer);
   }
 

@@ -1,4 +1,6 @@
 package io.tidemark.node.issue.sequence;
+import io.tidemark.node.log.counter.CounterReason;
+import io.tidemark.node.log.counter.OrderedCounters;
 
 import io.tidemark.core.command.Command;
 import io.tidemark.core.command.RejectionReason;
@@ -131,9 +133,10 @@ public final class DirectIncrement implements IdGenerator {
       Attempt current = attempt == null ? propose(count) : attempt;
       attempt = null;
       Proposal proposal = leader.awaitUntil(current.result(), deadlineNanos);
-      if (proposal == null) {
-        break;
-      }
+      ReservationResult.countIfLost(context, proposal, count);
+ if (proposal == null) {
+ break;
+ }
       Consumer<IdText> writer = writerOf(current, proposal);
       if (writer != null) {
         IdText text = new IdText();
@@ -227,6 +230,7 @@ public final class DirectIncrement implements IdGenerator {
     context.metrics().replenished(Kind.SEQUENCE, nanos, true);
     context.metrics().waited(Kind.SEQUENCE, nanos);
     context.metrics().issued(Kind.SEQUENCE, count);
+ context.metrics().counterServed(OrderedCounters.cover(sequence()) ? CounterReason.QUIET : CounterReason.RULE, 1);
     return text ->
         context
             .printing()

@@ -1,4 +1,6 @@
 package io.tidemark.node.issue.sequence;
+import io.tidemark.core.value.SkipCause;
+import io.tidemark.node.log.counter.CounterReason;
 
 import io.tidemark.core.command.Outcome;
 import io.tidemark.core.command.RejectionReason;
@@ -62,6 +64,7 @@ public final class MonotonicGenerator implements IdGenerator {
   private volatile boolean dropped;
   private volatile boolean stale;
   private volatile long askLeaderFromNanos;
+ private volatile CounterReason declinedFor = CounterReason.NO_RESPONSE;
 
   /** The last line known to be exhausted. An exhausted line stays exhausted. */
   private volatile @Nullable PeriodLabel usedUp;
@@ -252,41 +255,56 @@ public final class MonotonicGenerator implements IdGenerator {
       return null;
     }
     PeriodSpan span = present();
-    Take take = context.ticker().nanos() - askLeaderFromNanos >= 0 ? line.take(span, group) : null;
+    if (context.ticker().nanos() - askLeaderFromNanos < 0) {
+      return propose(span, group, declinedFor);
+    }
+    Take take = line.take(span, group);
     if (take == null) {
-      return propose(span, group);
+      return propose(span, group, line.reasonWithoutTake());
     }
     return context
         .counters()
         .submit(take)
         .thenCompose(response -> {
-          if (response.isEmpty()) {
+          if (response.values().isEmpty()) {
+            declinedFor = response.reason();
             askLeaderFromNanos = context.ticker().nanos() + DECLINED_NANOS;
-            return propose(span, group);
+            if (response.reason() == CounterReason.NO_RESPONSE) {
+              skipped(SkipCause.LOST_RESPONSE, group.count());
+            }
+            return propose(span, group, response.reason());
           }
-          CounterValues values = response.get();
+          CounterValues values = response.values().get();
           return CompletableFuture.completedFuture(
-              assign(span, group, values.range(), values.replicatedMillis()));
+              assign(span, group, values.range(), values.replicatedMillis(), response.reason()));
         });
   }
 
-  private CompletableFuture<ReservationResult> propose(PeriodSpan span, Group group) {
-    return line.propose(span, group).thenApply(proposal -> conclude(proposal, span, group));
+  private CompletableFuture<ReservationResult> propose(PeriodSpan span, Group group, CounterReason reason) {
+    return line.propose(span, group).thenApply(proposal -> conclude(proposal, span, group, reason));
+  }
+
+  /** Timestamps have gaps anyway. */
+  private void skipped(SkipCause cause, long values) {
+    if (values > 0 && line.kind() == Kind.SEQUENCE) {
+      context.metrics().skipped(cause, values);
+    }
   }
 
   private ReservationResult assign(
-      PeriodSpan span, Group group, IdRange range, long replicatedMillis) {
+      PeriodSpan span, Group group, IdRange range, long replicatedMillis, CounterReason reason) {
     context.periodClock().observe(replicatedMillis); // No ID is dated before its reservation.
     if (rule.remainingFrom(range.end()) == 0) {
       usedUp = span.label();
     }
-    requests.assign(group, span, range);
+    context.metrics().counterServed(reason, group.requests().size());
+ skipped(SkipCause.DROPPED, requests.assign(group, span, range));
     return new ReservationResult.Held();
   }
 
-  private ReservationResult conclude(Proposal proposal, PeriodSpan span, Group group) {
+  private ReservationResult conclude(Proposal proposal, PeriodSpan span, Group group, CounterReason reason) {
     if (proposal instanceof Proposal.Decided(_, LineOutcome.RangeReserved reserved, long time)) {
-      return assign(span, group, reserved.range(), time);
+      return assign(span, group, reserved.range(), time, reason);
     }
     if (ReservationResult.isOutsidePeriod(proposal, context.periodClock())
         && !present().label().equals(span.label())) {
@@ -303,7 +321,10 @@ public final class MonotonicGenerator implements IdGenerator {
       requests.deny(group, Problem.of(rejected));
       return new ReservationResult.Held();
     }
-    stale |= ReservationResult.isStale(proposal);
+    if (proposal instanceof Proposal.Unknown) {
+ skipped(SkipCause.LOST_RESPONSE, group.count());
+ }
+ stale |= ReservationResult.isStale(proposal);
     requests.putBack(group);
     return ReservationResult.without(proposal);
   }

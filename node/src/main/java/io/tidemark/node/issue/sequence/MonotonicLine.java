@@ -1,4 +1,5 @@
 package io.tidemark.node.issue.sequence;
+import io.tidemark.node.log.counter.CounterReason;
 
 import io.tidemark.core.command.Command;
 import io.tidemark.core.line.LineCommand;
@@ -27,7 +28,10 @@ sealed interface MonotonicLine {
   /** Returns the request for the leader, or null if only the log can serve the group. */
   @Nullable Take take(PeriodSpan span, Group group);
 
-  /** Reserves no more than the group needs. */
+  /** Returns why {@link #take} returned null. */
+ CounterReason reasonWithoutTake();
+
+ /** Reserves no more than the group needs. */
   CompletableFuture<Proposal> propose(PeriodSpan span, Group group);
 
   /**
@@ -45,7 +49,12 @@ sealed interface MonotonicLine {
     }
 
     @Override
-    public void requested() {
+ public CounterReason reasonWithoutTake() {
+ return CounterReason.RULE;
+ }
+
+ @Override
+ public void requested() {
       busy.record(namespace.key());
     }
 
@@ -86,7 +95,12 @@ sealed interface MonotonicLine {
     @Override
     public Kind kind() {
       return Kind.TIMESTAMP;
-    }
+ }
+
+ @Override
+ public CounterReason reasonWithoutTake() {
+ return CounterReason.CLOCK;
+ }
 
     /** While the clock is in doubt, the leader's range may be old, and the log has the time. */
     @Override

@@ -1,4 +1,5 @@
 package io.tidemark.node.issue.sequence;
+import io.tidemark.core.value.SkipCause;
 
 import io.tidemark.core.command.Command;
 import io.tidemark.core.command.RejectionReason;
@@ -253,7 +254,10 @@ public final class RangeGenerator implements IdGenerator {
     return context
         .proposer()
         .propose(command, RequestContext.ofNode(namespace.tenant()))
-        .thenApply(proposal -> conclude(proposal, line, countMin));
+        .thenApply(proposal -> {
+ ReservationResult.countIfLost(context, proposal, wanted);
+ return conclude(proposal, line, countMin);
+ });
   }
 
   private ReservationResult conclude(Proposal proposal, OpenLine line, long countMin) {
@@ -289,7 +293,8 @@ public final class RangeGenerator implements IdGenerator {
 
   /** Records where issuing stopped; the rest of the range is burned. Best effort. */
   private void seal(RangeHolding holding, long taken) {
-    Command seal =
+ context.metrics().skipped(SkipCause.DROPPED, holding.range().count() - taken);
+ Command seal =
         new LineCommand.SealRange(
             holding.namespaceNumber(),
             holding.label(),

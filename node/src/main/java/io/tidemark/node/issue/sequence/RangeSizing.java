@@ -79,6 +79,18 @@ final class RangeSizing {
     return Math.min(balance.missing() + ahead, rule.rangeSize().max());
   }
 
+  /**
+   * Returns the most values that a node can have held. It reserves only while it holds less than
+   * the demand, and then at least the demand, or else over a quarter of its share.
+   *
+   * @param last the size of its last reservation
+   * @param left how many values have been unreserved at some time since
+   */
+  static long heldMax(long last, long left) {
+    boolean mayHaveBeenCut = (left - LAST_VALUES) / SHARES <= 4 * last;
+    return (mayHaveBeenCut ? 4 : 2) * last + (last < MUCH_LEFT ? 0 : 2 * CHECK_INTERVAL);
+  }
+
   private long ahead(long held, long left, long nowNanos) {
     long covering = demand.covering(nowNanos);
     long size = covering >= rule.rangeSize().min() / STRETCH_MAX ? rule.rangeSize().min() : 0;

@@ -1,4 +1,6 @@
 package io.tidemark.node.issue.support;
+import io.tidemark.core.value.SkipCause;
+import io.tidemark.node.log.counter.CounterReason;
 
 import io.tidemark.core.namespace.Kind;
 
@@ -17,6 +19,12 @@ public interface IssuingMetrics {
    * @param granted whether it was committed
    */
   void replenished(Kind kind, long nanos, boolean granted);
+
+  /** Records requests that an ordered counter has served. */
+  void counterServed(CounterReason reason, int requests);
+
+  /** Records values of a sequence that will never be issued. */
+  void skipped(SkipCause cause, long values);
 
   /** Records that a range or window was rejected because of this node's clock. */
   void clockRefused(Kind kind);

@@ -1,4 +1,5 @@
 package io.tidemark.node.issue.support;
+import io.tidemark.core.value.SkipCause;
 
 import io.tidemark.core.command.Outcome;
 import io.tidemark.core.command.RejectionReason;
@@ -100,5 +101,16 @@ public sealed interface ReservationResult {
   static Problem exhausted(NamespaceName namespace, SequenceRule rule, long left, int count) {
     return Problem.refused(
         Problem.Code.SEQUENCE_EXHAUSTED, rule.shortage(namespace, left, 0, count));
+  }
+
+  /**
+   * Counts the values of a reservation as skipped if its outcome is unknown.
+   *
+   * @param proposal null if the wait for it was given up
+   */
+  static void countIfLost(IssuingContext context, @Nullable Proposal proposal, long values) {
+    if (proposal == null || proposal instanceof Proposal.Unknown) {
+      context.metrics().skipped(SkipCause.LOST_RESPONSE, values);
+    }
   }
 }

@@ -22,6 +22,9 @@ final class HeldValues {
   /** The last range that was {@linkplain #release released}. */
   private @Nullable IdRange released;
 
+  /** How many values were dropped since {@link #takeDropped}. */
+  private long dropped;
+
   long count() {
     return (end - next) / step;
   }
@@ -39,7 +42,8 @@ final class HeldValues {
   boolean observeMark(long mark) {
     boolean moved = mark != end && end != 0;
     if (mark != end) {
-      next = mark;
+ drop();
+ next = mark;
       end = mark;
       mayFollowRaise = true;
     }
@@ -57,7 +61,15 @@ final class HeldValues {
   }
 
   void drop() {
+    dropped += count();
     next = end;
+  }
+
+  /** Returns how many values were dropped since the last call. */
+  long takeDropped() {
+    long taken = dropped;
+    dropped = 0;
+    return taken;
   }
 
   /** Drops the values after a reservation with an unknown outcome. */

@@ -1,4 +1,6 @@
 package io.tidemark.node.log.counter;
+import io.tidemark.core.value.SkipCause;
+import java.util.function.ObjLongConsumer;
 
 import io.tidemark.clock.Ticker;
 import io.tidemark.core.line.LineCommand;
@@ -55,7 +57,8 @@ final class LeaderCounter {
   private final StateReader state;
   private final BooleanSupplier inTerm;
   private final Function<LineCommand, CompletableFuture<Proposal>> proposer;
-  private final Ticker ticker;
+  private final ObjLongConsumer<SkipCause> skips;
+ private final Ticker ticker;
 
   private final BargingLock lock = new BargingLock();
   private final ReserveAhead ahead;
@@ -65,19 +68,22 @@ final class LeaderCounter {
   private boolean reserving;
   private boolean retired;
 
+  /** Whether the line has timestamps, of which skipping any number loses nothing. */
+ private boolean ofTimestamps;
+
   LeaderCounter(
       NamespaceKey namespace,
       PeriodLabel label,
       StateReader state,
       BooleanSupplier inTerm,
-      Function<LineCommand, CompletableFuture<Proposal>> proposer,
-      Ticker ticker) {
+      Function<LineCommand, CompletableFuture<Proposal>> proposer, ObjLongConsumer<SkipCause> skips, Ticker ticker) {
     this.namespace = namespace;
     this.label = label;
     this.state = state;
     this.inTerm = inTerm;
     this.proposer = proposer;
-    this.ticker = ticker;
+    this.skips = skips;
+ this.ticker = ticker;
     this.ahead = new ReserveAhead(ticker.nanos());
   }
 
@@ -85,13 +91,15 @@ final class LeaderCounter {
     List<Runnable> afterwards = new ArrayList<>(1);
     try (var _ = lock.hold()) {
       if (retired || queue.size() >= QUEUED_MAX) {
-        afterwards.add(call::decline);
+        CounterReason reason = retired ? CounterReason.QUIET : CounterReason.OVERLOAD;
+        afterwards.add(() -> call.decline(reason));
       } else {
         if (call.request() instanceof Take take) {
           ahead.requested(take.count(), ticker.nanos());
         }
         queue.add(call);
-        advance(afterwards);
+ advance(afterwards);
+ reportDropped();
       }
     }
     afterwards.forEach(Runnable::run);
@@ -107,7 +115,11 @@ final class LeaderCounter {
       boolean shown = lastRead != null && lastRead.showsRanges() && !lastRead.hidesRange();
       retired |=
           !reserving && ahead.isIdle(ticker.nanos()) && (crowded || (held.count() == 0 && !shown));
-      return retired;
+      if (retired) {
+ held.drop();
+ reportDropped();
+ }
+ return retired;
     }
   }
 
@@ -119,13 +131,13 @@ final class LeaderCounter {
     LineState line = state.read(this::currentState);
     if (!inTerm.getAsBoolean()) {
       // The mark may be the end of a later leader's range, which a read must not report.
-      decline(queue.size(), afterwards);
+      decline(queue.size(), CounterReason.NO_LEADER, afterwards);
       return;
     }
     observeMark(line.mark());
     held.dropUnlessAllowedBy(line);
     declineClosed(line, afterwards);
-    serve(queue.size(), line.replicatedMillis(), afterwards);
+    serve(queue.size(), line.replicatedMillis(), CounterReason.HELD, afterwards);
     NamespaceRecord open = line.open();
     if (open != null && !queue.isEmpty()) {
       reserve(open, line.showsRanges(), afterwards);
@@ -145,24 +157,34 @@ final class LeaderCounter {
     }
   }
 
-  private void decline(int requests, List<Runnable> afterwards) {
+  /** What an ended term leaves is counted by its successor. */
+  private void reportDropped() {
+    long dropped = held.takeDropped();
+    if (dropped > 0 && !ofTimestamps && inTerm.getAsBoolean()) {
+      skips.accept(SkipCause.DROPPED, dropped);
+    }
+  }
+
+  private void decline(int requests, CounterReason reason, List<Runnable> afterwards) {
     for (int i = 0; i < requests; i++) {
-      afterwards.add(queue.remove()::decline);
+      CounterCall call = queue.remove();
+      afterwards.add(() -> call.decline(reason));
     }
   }
 
   private void declineClosed(LineState line, List<Runnable> afterwards) {
     for (Iterator<CounterCall> calls = queue.iterator(); calls.hasNext(); ) {
       CounterCall call = calls.next();
-      if (call.request() instanceof Take take && !line.isOpenTo(take)) {
+      CounterReason reason = call.request() instanceof Take take ? line.refusalOf(take) : null;
+      if (reason != null) {
         calls.remove();
-        afterwards.add(call::decline);
+        afterwards.add(() -> call.decline(reason));
       }
     }
   }
 
   /** Serves up to this many requests, and stops at one that the range is too short for. */
-  private void serve(int requests, long replicatedMillis, List<Runnable> afterwards) {
+  private void serve(int requests, long replicatedMillis, CounterReason reason, List<Runnable> afterwards) {
     for (int i = 0; i < requests; i++) {
       if (queue.element().request() instanceof Take take) {
         if (take.isStamped()) {
@@ -181,7 +203,7 @@ final class LeaderCounter {
             case Release release -> release(release.limit());
           };
       CounterValues values = new CounterValues(range, replicatedMillis, held.mayFollowRaise());
-      afterwards.add(() -> call.serve(values));
+      afterwards.add(() -> call.serve(values, reason));
     }
   }
 
@@ -220,8 +242,9 @@ final class LeaderCounter {
             : range(open, missing, busy ? withReserve(open, missing, now) : missing, showsRanges);
     int covered = requests;
     reserving = true;
+ ofTimestamps = stamped;
     afterwards.add(() -> {
-      var _ = proposer.apply(command).thenAccept(proposal -> conclude(proposal, covered, stamped));
+      var _ = proposer.apply(command).thenAccept(proposal -> conclude(command, proposal, covered));
     });
   }
 
@@ -257,25 +280,29 @@ final class LeaderCounter {
 
   /**
    * @param covered how many requests at the head of the queue it was proposed for
-   * @param stamped whether the range may begin above the mark although nothing has moved that
    */
-  private void conclude(Proposal proposal, int covered, boolean stamped) {
+  private void conclude(LineCommand command, Proposal proposal, int covered) {
     List<Runnable> afterwards = new ArrayList<>();
     try (var _ = lock.hold()) {
       reserving = false;
       if (proposal instanceof Proposal.Decided(_, RangeReserved reserved, long replicatedMillis)
           && inTerm.getAsBoolean()) {
-        if (held.observeMark(reserved.range().first()) && !stamped) {
+        // Timestamps may begin above the mark although nothing has moved that.
+ if (held.observeMark(reserved.range().first()) && !ofTimestamps) {
           ahead.markMoved(ticker.nanos());
         }
         held.extend(reserved);
-        serve(covered, replicatedMillis, afterwards);
+        serve(covered, replicatedMillis, CounterReason.REFILL, afterwards);
       } else {
         // The nodes propose for themselves now, and learn the reason from the log.
         held.forget();
-        decline(covered, afterwards);
+        decline(covered, inTerm.getAsBoolean() ? CounterReason.REFILL_FAILED : CounterReason.NO_LEADER, afterwards);
+        if (proposal instanceof Proposal.Unknown && command instanceof ReserveRange lost) {
+          skips.accept(SkipCause.LOST_RESPONSE, lost.countWanted());
+        }
       }
       advance(afterwards);
+      reportDropped();
     }
     afterwards.forEach(Runnable::run);
   }

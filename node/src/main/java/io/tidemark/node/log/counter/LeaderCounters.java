@@ -1,4 +1,6 @@
 package io.tidemark.node.log.counter;
+import io.tidemark.core.value.SkipCause;
+import java.util.function.ObjLongConsumer;
 
 import io.tidemark.clock.Ticker;
 import io.tidemark.core.value.NamespaceKey;
@@ -28,6 +30,7 @@ public final class LeaderCounters {
   private final Ticker ticker;
   private final AtomicReference<Term> current = new AtomicReference<>(new Term(-1));
   private volatile @Nullable Proposer proposer;
+ private volatile ObjLongConsumer<SkipCause> skips = (_, _) -> {};
 
   private record Line(NamespaceKey namespace, PeriodLabel label) {}
 
@@ -51,6 +54,11 @@ public final class LeaderCounters {
     proposer = registered;
   }
 
+  /** Reports the values that are never issued from now on. The listener must not block. */
+  public void reportSkipsTo(ObjLongConsumer<SkipCause> listener) {
+    skips = listener;
+  }
+
   /**
    * Serves or declines each call, at once or after a reservation. After the calls arrived, a
    * majority must have confirmed that this member leads in this term, and the member must have
@@ -62,8 +70,8 @@ public final class LeaderCounters {
       if (now.number() == term) {
         serve(now, call);
       } else {
-        call.decline();
-      }
+ call.decline(CounterReason.NO_LEADER);
+ }
     }
   }
 
@@ -86,7 +94,7 @@ public final class LeaderCounters {
     if (counter != null) {
       counter.submit(call);
     } else if (call.request() instanceof CounterRequest.Take) {
-      call.decline();
+      call.decline(CounterReason.OVERLOAD);
     } else {
       create(term, line).submit(call); // A line that isn't in memory holds nothing.
     }
@@ -103,7 +111,6 @@ public final class LeaderCounters {
           return registered == null
               ? CompletableFuture.completedFuture(new Proposal.Refused("the node is starting"))
               : registered.propose(command, RequestContext.ofNode(line.namespace().tenant()));
-        },
-        ticker);
+        }, (cause, values) -> skips.accept(cause, values), ticker);
   }
 }

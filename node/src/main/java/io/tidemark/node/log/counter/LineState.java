@@ -22,6 +22,7 @@ import org.jspecify.annotations.Nullable;
  * @param index of the last applied entry. Nothing here changes until the next one
  * @param mark its high-water mark; 0 if it has not started
  * @param open its namespace, if the leader may issue the line's values from memory now
+ * @param closedFor why it may not, if so
  * @param showsRanges whether the cluster's lines {@linkplain LineRecord#showsRangeOf show} the
  *     leader's ranges
  * @param hidesRange whether other nodes take the mark for the next value
@@ -30,8 +31,7 @@ record LineState(
     long index,
     long mark,
     long replicatedMillis,
-    @Nullable NamespaceRecord open,
-    boolean showsRanges,
+    @Nullable NamespaceRecord open, @Nullable CounterReason closedFor, boolean showsRanges,
     boolean hidesRange) {
 
   static LineState read(View view, NamespaceKey key, PeriodLabel label) {
@@ -43,34 +43,39 @@ record LineState(
             : view.table(LineRecord.TABLE)
                 .get(new LineKey(key.tenant(), namespace.number(), label));
     boolean showsRanges = cluster.featureLevel() >= FeatureLevel.DIRECT_INCREMENTS;
-    return new LineState(
+    CounterReason closedFor = namespace == null ? CounterReason.CLOSED : whyClosed(view, namespace, label, line);
+ return new LineState(
         cluster.applied().index(),
         line == null ? 0 : line.highWaterMark(),
         cluster.replicatedTimeMillis(),
-        namespace != null && isOpen(view, namespace, label, line) ? namespace : null,
+        closedFor == null ? namespace : null, closedFor,
         showsRanges,
         showsRanges && (line == null || !line.showsRangeOf(cluster.applied().term())));
   }
 
-  private static boolean isOpen(
+  private static @Nullable CounterReason whyClosed(
       View view, NamespaceRecord namespace, PeriodLabel label, @Nullable LineRecord line) {
     SequenceRule rule = namespace.rule().sequence();
     ArchiveRecord archive = ArchiveRecord.of(view);
-    return (rule == null ? isOfTimestamps(namespace) : OrderedCounters.cover(rule))
-        && (archive == null || !archive.isGated())
-        && (line == null
-            || ReplicatedState.mayIssue(new ScratchTables(view), namespace, label, line));
+    if (rule == null ? !isOfTimestamps(namespace) : !OrderedCounters.cover(rule)) {
+      return CounterReason.RULE;
+    }
+    if (archive != null && archive.isGated()) {
+      return CounterReason.ARCHIVE_SYNC;
+    }
+    return line == null || ReplicatedState.mayIssue(new ScratchTables(view), namespace, label, line) ? null : CounterReason.CLOSED;
   }
 
   static boolean isOfTimestamps(NamespaceRecord namespace) {
     return namespace.rule().kind() == Kind.TIMESTAMP;
   }
 
-  /** Returns whether values of the request's kind, and generation of the rule, may be issued. */
-  boolean isOpenTo(CounterRequest.Take take) {
-    return open != null
-        && open.issuesAs(take.generation())
-        && isOfTimestamps(open) == take.isStamped();
+  /** Returns why the request can't be served from memory, or null. */
+  @Nullable CounterReason refusalOf(CounterRequest.Take take) {
+    if (open == null) {
+      return closedFor;
+    }
+    return open.issuesAs(take.generation()) && isOfTimestamps(open) == take.isStamped() ? null : CounterReason.RULE_CHANGED;
   }
 
   /** Returns how many values a reservation could still get. */

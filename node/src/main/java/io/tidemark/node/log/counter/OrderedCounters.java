@@ -16,10 +16,10 @@ public interface OrderedCounters {
   /**
    * Sends a request once.
    *
-   * @return completes normally, within a bounded time, on a thread that must not block. It is empty
-   *     if the leader has declined or didn't respond; any values that it took are then burned
+   * @return completes normally, within a bounded time, on a thread that must not block. It has no values
+   * if the leader has declined or didn't respond; any values that it took are then burned
    */
-  CompletableFuture<Optional<CounterValues>> submit(CounterRequest request);
+  CompletableFuture<CounterResponse> submit(CounterRequest request);
 
   /** Returns whether the leader may hold values of a sequence with this rule. */
   static boolean cover(SequenceRule rule) {

@@ -1,4 +1,5 @@
 package io.tidemark.node.namespace.mark;
+import io.tidemark.node.log.counter.CounterResponse;
 
 import io.tidemark.core.line.LineCommand.LeaderSkip;
 import io.tidemark.core.line.LineKey;
@@ -131,7 +132,7 @@ public record LeaderRanges(
     while (!leaderTracker.isLost() && leaderTracker.millisUntil(deadline) > 0) {
       Optional<CounterValues> response =
           counters
-              .submit(request)
+              .submit(request).thenApply(CounterResponse::values)
               .completeOnTimeout(
                   Optional.empty(), leaderTracker.millisUntil(deadline), TimeUnit.MILLISECONDS)
               .join();

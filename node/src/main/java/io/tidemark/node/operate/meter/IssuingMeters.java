@@ -1,4 +1,7 @@
 package io.tidemark.node.operate.meter;
+import io.tidemark.core.value.SkipCause;
+import io.tidemark.node.log.counter.CounterReason;
+import java.util.Objects;
 
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.FunctionCounter;
@@ -22,7 +25,9 @@ public final class IssuingMeters implements IssuingMetrics {
   public static final long COLLECT_MILLIS = 1_000;
 
   private final WaitHistogram waits = new WaitHistogram();
-  private final LongAdder errors = new LongAdder();
+  private final SkipMeters skips;
+ private final Map<CounterReason, Counter> counterRequests = new EnumMap<>(CounterReason.class);
+ private final LongAdder errors = new LongAdder();
   private final FailureStreak failures = new FailureStreak();
   private final Map<Kind, IssuedTally> issued = new EnumMap<>(Kind.class);
   private final Map<Kind, Timer> granted = new EnumMap<>(Kind.class);
@@ -32,6 +37,15 @@ public final class IssuingMeters implements IssuingMetrics {
 
   /** Registers the meters. */
   public IssuingMeters(MeterRegistry registry) {
+    skips = new SkipMeters(registry);
+    for (CounterReason reason : CounterReason.values()) {
+      counterRequests.put(reason,
+          Counter.builder("tidemark.counter.requests")
+              .description("Requests for monotonic numbers and timestamps, from memory or through the log")
+              .tag("path", reason == CounterReason.HELD ? "memory" : "log")
+              .tag("reason", reason.name().toLowerCase(Locale.ROOT))
+              .register(registry));
+    }
     for (Kind kind : Kind.values()) {
       String name = kind.name().toLowerCase(Locale.ROOT);
       IssuedTally tally = new IssuedTally();
@@ -75,6 +89,20 @@ public final class IssuingMeters implements IssuingMetrics {
   @Override
   public void replenished(Kind kind, long nanos, boolean committed) {
     of(committed ? granted : failed, kind).record(nanos, TimeUnit.NANOSECONDS);
+  }
+
+  @Override
+  public void counterServed(CounterReason reason, int requests) {
+    Objects.requireNonNull(counterRequests.get(reason)).increment(requests);
+  }
+
+  @Override
+  public void skipped(SkipCause cause, long values) {
+    skips.add(cause, values);
+  }
+
+  public SkipMeters skips() {
+    return skips;
   }
 
   @Override

@@ -94,7 +94,7 @@ public final class GapService {
     }
     return new Report(
         Optional.of(line.period()).filter(label -> !label.isEmpty()),
-        tally.total(Count.ISSUED),
+        tally.total(Count.ISSUED), tally.total(Count.UNCONFIRMED),
         tally.total(Count.CANCELLED, Count.VOIDED, Count.OPEN, Count.SKIPPED),
         tally.total(Count.UNEXPLAINED),
         tally.total(Count.EXTERNAL),
@@ -282,6 +282,7 @@ public final class GapService {
    *
    * @param period empty if the namespace never resets, or the report covers all periods
    * @param issued how many numbers belong to documents that aren't cancelled
+   * @param unconfirmed how many were reserved without a document, and so issued or skipped
    * @param explained how many are in gaps that are neither unexplained nor external
    * @param unexplained how many an import skipped, and nobody has given a reason for
    * @param external how many another system issued
@@ -299,7 +300,7 @@ public final class GapService {
    */
   public record Report(
       Optional<String> period,
-      long issued,
+      long issued, long unconfirmed,
       long explained,
       long unexplained,
       long external,

@@ -32,8 +32,8 @@ import java.util.function.LongFunction;
 /**
  * Counts the numbers of one line in ascending order, a step at a time.
  *
- * <p>Without dates it reads only the gaps, and all other numbers count as issued. With dates it
- * also reads the documents. Numbers without a date, such as those that an import skipped, may then
+ * <p>For a gapless sequence without dates it reads only the gaps, and all other numbers count as
+ * issued. Otherwise it also reads the documents. Numbers without a date, such as those that an import skipped, may then
  * lie anywhere between the dates of the documents around them, and count if any such day is
  * selected.
  */
@@ -125,8 +125,8 @@ final class LineCount implements SlicedRead.Step {
   /** Returns the next rows of the register. Those without a document still bound the step. */
   private NavigableMap<Long, Optional<Document>> documents(View view) {
     NavigableMap<Long, Optional<Document>> documents = new TreeMap<>();
-    if (report.selection().hasDates()) {
-      Register.scan(
+    if (report.selection().hasDates() || !namespace.isGapless()) {
+ Register.scan(
           view,
           namespace,
           series.isEmpty() ? null : series,
@@ -159,12 +159,17 @@ final class LineCount implements SlicedRead.Step {
 
   /** Counts the numbers below a value that are in no gap, and in no document that was read. */
   private void countUnlisted(long end) {
-    pending.add(report.selection().hasDates() ? Count.UNDATED : Count.ISSUED, advanceTo(end));
+    Count withoutDates = namespace.isGapless() ? Count.ISSUED : Count.UNCONFIRMED;
+    pending.add(report.selection().hasDates() ? Count.UNDATED : withoutDates, advanceTo(end));
   }
 
   private void countDocument(Document document) {
     long first = next;
     long numbers = advanceTo(document.range().end());
+    if (!report.selection().hasDates()) {
+      pending.add(Count.ISSUED, numbers);
+      return;
+    }
     Optional<LocalDate> day = dayOf(document);
     day.ifPresentOrElse(this::settle, () -> pending.add(Count.UNDATED, numbers));
     if (numbers > 0 && day.filter(report.selection()::contains).isPresent()) {

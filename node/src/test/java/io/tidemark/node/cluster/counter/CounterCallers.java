@@ -1,4 +1,6 @@
 package io.tidemark.node.cluster.counter;
+import io.tidemark.node.log.counter.CounterReason;
+import io.tidemark.node.log.counter.CounterResponse;
 
 import io.tidemark.core.command.Command;
 import io.tidemark.core.command.Outcome;
@@ -94,7 +96,7 @@ final class CounterCallers {
             count,
             busy);
     leader
-        .submit(take)
+        .submit(take).thenApply(CounterResponse::values)
         .thenAccept(response -> {
           if (response.isPresent()) {
             history.issued(Path.TAKE, response.get().range(), count, floor);
@@ -283,7 +285,7 @@ final class CounterCallers {
 
   private static void ask(
       OrderedCounters leader, CounterRequest request, Consumer<CounterValues> then) {
-    leader.submit(request).thenAccept(response -> response.ifPresent(then));
+    leader.submit(request).thenApply(CounterResponse::values).thenAccept(response -> response.ifPresent(then));
   }
 
   private Outcome commit(Command command, long nonce) {

@@ -1,4 +1,6 @@
 package io.tidemark.node.cluster.counter;
+import io.tidemark.node.log.counter.CounterReason;
+import io.tidemark.node.log.counter.CounterResponse;
 
 import io.tidemark.core.line.LineCommand.ReserveTimestamps;
 import io.tidemark.core.line.LineKey;
@@ -68,7 +70,7 @@ final class TimestampCallers {
             .submit(
                 CounterRequest.Take.ofTimestamps(
                     namespace.key(), namespace.generation(), count, sent))
-            .thenAccept(response -> {
+            .thenApply(CounterResponse::values).thenAccept(response -> {
               if (response.isPresent()) {
                 issued(Path.TAKE, response.get().range(), stamp, count, floor);
               } else if (random.nextInt(10) == 0) {
@@ -110,7 +112,7 @@ final class TimestampCallers {
         var _ =
             leader
                 .submit(new CounterRequest.Read(namespace.key(), PeriodLabel.NONE))
-                .thenAccept(response ->
+                .thenApply(CounterResponse::values).thenAccept(response ->
                     response.ifPresent(held ->
                         history.reported(Path.READ_AT_THE_LEADER, held.range().first(), floor)));
       } else {

@@ -17,7 +17,9 @@ import io.tidemark.node.config.PeerTls;
 import io.tidemark.node.issue.TestingNode;
 import io.tidemark.node.log.TestingTicker;
 import io.tidemark.node.log.counter.CounterCall;
+import io.tidemark.node.log.counter.CounterReason;
 import io.tidemark.node.log.counter.CounterRequest;
+import io.tidemark.node.log.counter.CounterResponse;
 import io.tidemark.node.log.counter.CounterValues;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -25,7 +27,6 @@ import java.time.InstantSource;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -98,15 +99,17 @@ class CounterStreamTest {
         group.stream().map(CounterCall::request).toList(),
         arrival.group().stream().map(CounterCall::request).toList());
 
-    arrival.group().get(1).serve(VALUES);
-    arrival.group().get(2).decline();
+    arrival.group().get(1).serve(VALUES, CounterReason.HELD);
+    arrival.group().get(2).decline(CounterReason.ARCHIVE_SYNC);
     arrival.round().complete(null);
     assertEquals(TERM, term.get());
-    assertEquals(Optional.of(VALUES), group.get(1).response().get());
-    assertEquals(Optional.empty(), group.get(2).response().get());
+    assertEquals(CounterResponse.served(VALUES, CounterReason.HELD), group.get(1).response().get());
+    assertEquals(
+        CounterResponse.declined(CounterReason.ARCHIVE_SYNC), group.get(2).response().get());
     assertFalse(group.get(0).response().isDone());
-    arrival.group().get(0).serve(VALUES);
-    assertEquals(Optional.of(VALUES), group.get(0).response().get());
+    arrival.group().get(0).serve(VALUES, CounterReason.REFILL);
+    assertEquals(
+        CounterResponse.served(VALUES, CounterReason.REFILL), group.get(0).response().get());
   }
 
   @Test
@@ -163,13 +166,15 @@ class CounterStreamTest {
     assertFalse(silent.response().isDone());
     ticker.advanceMillis(2_001);
     streams.poll(N1);
-    assertEquals(Optional.empty(), silent.response().getNow(null));
+    assertEquals(
+        CounterResponse.declined(CounterReason.NO_RESPONSE), silent.response().getNow(null));
 
     ticker.advanceMillis(100);
     CounterCall deposed = send(6);
     arrivals.take();
     streams.poll(null);
-    assertEquals(Optional.empty(), deposed.response().getNow(null));
+    assertEquals(
+        CounterResponse.declined(CounterReason.NO_RESPONSE), deposed.response().getNow(null));
   }
 
   @Test
@@ -177,7 +182,7 @@ class CounterStreamTest {
     CounterCall call = send(6);
     arrivals.take();
     server.close();
-    assertEquals(Optional.empty(), call.response().get());
+    assertEquals(CounterResponse.declined(CounterReason.NO_RESPONSE), call.response().get());
     serve();
     await()
         .until(() -> {
@@ -226,7 +231,8 @@ class CounterStreamTest {
             .configureForJackson2()
             .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
             .build();
-    var results = List.of(CounterFrames.Result.of(0, Optional.of(VALUES)));
+    var results =
+        List.of(CounterFrames.Result.of(0, CounterResponse.served(VALUES, CounterReason.REFILL)));
     var previous = new Previous(1, TERM, results);
     var current = new CounterFrames.Response(1, TERM, results, null);
 

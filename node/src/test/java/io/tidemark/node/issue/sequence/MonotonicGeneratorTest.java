@@ -16,15 +16,18 @@ import io.tidemark.core.namespace.SequenceMode;
 import io.tidemark.core.namespace.SequenceRule;
 import io.tidemark.core.namespace.SequenceRule.RangeSize;
 import io.tidemark.core.value.FeatureLevel;
+import io.tidemark.core.value.SkipCause;
 import io.tidemark.node.config.Limit;
 import io.tidemark.node.issue.TestingNode;
 import io.tidemark.node.issue.period.PeriodCalendar;
 import io.tidemark.node.log.FakeLog.Fate;
+import io.tidemark.node.log.counter.CounterReason;
 import io.tidemark.node.service.IdText;
 import io.tidemark.node.service.request.Problem;
 import io.tidemark.node.service.request.Result;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
@@ -84,6 +87,16 @@ final class MonotonicGeneratorTest {
   }
 
   @Test
+  void theLeadersReasonAlsoCountsWhileItIsNotAskedAgain() {
+    MonotonicGenerator generator = generator(RULE);
+    assertEquals("1", id(node.issue(generator, 1)));
+    assertEquals("2", id(node.issue(generator, 1)));
+
+    assertEquals(Map.of(CounterReason.REFILL_FAILED, 2), node.metrics.counterRequests);
+    assertEquals(Map.of(), node.metrics.skips);
+  }
+
+  @Test
   void queuedRequestsShareAReservationInArrivalOrder() {
     MonotonicGenerator generator = generator(RULE);
     node.log.next(Fate.HOLD);
@@ -133,6 +146,7 @@ final class MonotonicGeneratorTest {
           assertTrue(waiting.isDone());
         });
     assertEquals(List.of("3", "4"), ids(get(waiting)));
+    assertEquals(Map.of(SkipCause.LOST_RESPONSE, 2L), node.metrics.skips);
   }
 
   @Test

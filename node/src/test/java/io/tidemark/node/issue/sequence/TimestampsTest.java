@@ -1,4 +1,6 @@
 package io.tidemark.node.issue.sequence;
+import io.tidemark.node.log.counter.CounterReason;
+import io.tidemark.node.log.counter.CounterResponse;
 
 import static io.tidemark.layout.TimestampLayout.counter;
 import static io.tidemark.layout.TimestampLayout.millis;
@@ -67,7 +69,7 @@ final class TimestampsTest {
             IssuingContext.class, node.context, "counters", (OrderedCounters) this::submit));
   }
 
-  private CompletableFuture<Optional<CounterValues>> submit(CounterRequest request) {
+  private CompletableFuture<CounterResponse> submit(CounterRequest request) {
     CounterCall call = new CounterCall(request);
     counters.serve(reachable ? term : -2, List.of(call));
     return call.response();
@@ -204,7 +206,7 @@ final class TimestampsTest {
         new CounterRequest.Take(
             events.key(), PeriodLabel.NONE, events.generation(), TimeWindow.EMPTY, 1, true);
 
-    assertEquals(Optional.empty(), submit(stamped).join());
-    assertEquals(Optional.empty(), submit(plain).join());
+    assertEquals(CounterResponse.declined(CounterReason.RULE_CHANGED), submit(stamped).join());
+    assertEquals(CounterResponse.declined(CounterReason.RULE_CHANGED), submit(plain).join());
   }
 }

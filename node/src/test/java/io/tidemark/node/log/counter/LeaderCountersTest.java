@@ -1,4 +1,7 @@
 package io.tidemark.node.log.counter;
+import java.util.ArrayList;
+import io.tidemark.node.log.counter.CounterReason;
+import io.tidemark.node.log.counter.CounterResponse;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -39,6 +42,7 @@ class LeaderCountersTest {
       SequenceRule.DEFAULT.withMode(SequenceMode.MONOTONIC);
 
   private final TestingNode node = new TestingNode();
+  private CounterReason lastReason;
   private long term = 1;
   private boolean busy = true;
   private final LeaderCounters counters =
@@ -143,7 +147,8 @@ class LeaderCountersTest {
     term++;
     assertEquals(mark, take(1).first());
     term--;
-    assertEquals(Optional.empty(), submit(taking(1)).join());
+ assertEquals(Optional.empty(), submit(taking(1)).join());
+ assertEquals(CounterReason.NO_LEADER, lastReason);
   }
 
   @Test
@@ -164,7 +169,26 @@ class LeaderCountersTest {
     CounterRequest stale = taking(1);
     orders = node.put("orders", rule(1_000_000, 500));
     assertEquals(Optional.empty(), submit(stale).join());
+    assertEquals(CounterReason.RULE_CHANGED, lastReason);
     assertEquals(mark, take(1).first());
+    assertEquals(CounterReason.REFILL, lastReason);
+  }
+
+  @Test
+  void itCountsTheValuesThatItDropsButNotThoseOfAnEndedTerm() {
+    List<String> skips = new ArrayList<>();
+    counters.reportSkipsTo((cause, values) -> skips.add(cause + " " + values));
+    becomeBusy();
+    take(1);
+    assertEquals(CounterReason.HELD, lastReason);
+    long held = ahead();
+
+    reserveThroughTheLog();
+    request(1_000, 1);
+    term++;
+    take(1);
+
+    assertEquals(List.of("DROPPED " + held), skips);
   }
 
   @Test
@@ -180,8 +204,10 @@ class LeaderCountersTest {
     store(acme.withSuspended(true));
     assertEquals(Optional.empty(), submit(taking(1)).join());
 
-    store(acme);
-    assertEquals(mark, take(1).first());
+    assertEquals(CounterReason.CLOSED, lastReason);
+
+ store(acme);
+ assertEquals(mark, take(1).first());
   }
 
   @Test
@@ -201,11 +227,12 @@ class LeaderCountersTest {
     assertEquals(Optional.empty(), submit(taking(1)).join());
     orders = node.put("ranges", SequenceRule.DEFAULT);
     assertEquals(Optional.empty(), submit(taking(1)).join());
-    assertEquals(0, reservations());
-  }
+    assertEquals(CounterReason.RULE, lastReason);
+ assertEquals(0, reservations());
+ }
 
-  @Test
-  void aReadWaitsForTheReservationInFlightAndOtherCountersDoNot() {
+ @Test
+ void aReadWaitsForTheReservationInFlightAndOtherCountersDoNot() {
     NamespaceRecord busy = orders;
     becomeBusy();
     orders = node.put("other", MONOTONIC);
@@ -225,8 +252,9 @@ class LeaderCountersTest {
   void aLostReplyDeclinesItsRequestsAndBurnsItsValues() {
     node.log.next(FakeLog.Fate.LOSE_REPLY);
     assertEquals(Optional.empty(), submit(taking(5)).join());
-    assertEquals(6, take(1).first());
-  }
+    assertEquals(CounterReason.REFILL_FAILED, lastReason);
+ assertEquals(6, take(1).first());
+ }
 
   @Test
   void onlyOneReleaseAboveTheNextValueGetsTheRange() {
@@ -320,6 +348,9 @@ class LeaderCountersTest {
   private CompletableFuture<Optional<CounterValues>> submit(CounterRequest request) {
     CounterCall call = new CounterCall(request);
     counters.serve(term, List.of(call));
-    return call.response();
+    return call.response().thenApply(response -> {
+ lastReason = response.reason();
+ return response.values();
+ });
   }
 }

@@ -1,4 +1,6 @@
 package io.tidemark.node.namespace.mark;
+import io.tidemark.node.log.counter.CounterReason;
+import io.tidemark.node.log.counter.CounterResponse;
 
 import static io.tidemark.node.issue.TestingNode.problemOf;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -120,7 +122,7 @@ class LeaderRangesTest {
     OrderedCounters silent =
         _ -> {
           node.ticker.advanceMillis(1_000);
-          return CompletableFuture.completedFuture(Optional.empty());
+          return CompletableFuture.completedFuture(CounterResponse.declined(CounterReason.NO_RESPONSE));
         };
     marks = TestingMarks.of(node, new FakePeers(), silent);
     assertEquals(Problem.Code.NO_QUORUM, problemOf(() -> marks.position(orders)).code());
@@ -144,6 +146,6 @@ class LeaderRangesTest {
     var take =
         new CounterRequest.Take(
             orders.key(), PeriodLabel.NONE, orders.generation(), TimeWindow.EMPTY, count, true);
-    return counters.submit(take).join().orElseThrow().range().first();
+    return counters.submit(take).join().values().orElseThrow().range().first();
   }
 }

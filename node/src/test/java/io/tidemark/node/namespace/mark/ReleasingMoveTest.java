@@ -1,4 +1,6 @@
 package io.tidemark.node.namespace.mark;
+import io.tidemark.node.log.counter.CounterReason;
+import io.tidemark.node.log.counter.CounterResponse;
 
 import static io.tidemark.node.issue.TestingNode.problemOf;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -95,7 +97,7 @@ class ReleasingMoveTest {
   /** A leader that holds nothing answers up to the first release. */
   private OrderedCounters releasedByAnEarlierLeader() {
     AtomicBoolean released = new AtomicBoolean();
-    var nothing = Optional.of(new CounterValues(new IdRange(1, 1, 1), 0, false));
+    var nothing = CounterResponse.served(new CounterValues(new IdRange(1, 1, 1), 0, false), CounterReason.HELD);
     return request ->
         released.getAndSet(released.get() || request instanceof CounterRequest.Release)
             ? counters.submit(request)
@@ -137,6 +139,6 @@ class ReleasingMoveTest {
     var take =
         new CounterRequest.Take(
             orders.key(), PeriodLabel.NONE, orders.generation(), TimeWindow.EMPTY, count, true);
-    return counters.submit(take).join().orElseThrow().range().first();
+    return counters.submit(take).join().values().orElseThrow().range().first();
   }
 }
