@@ -1,3 +1,4 @@
+import { generateKeyPairSync } from 'node:crypto';
 import type { Page } from '@playwright/test';
 import type { CallerIdentity, Key, KeyPage, Tenant } from '#api';
 import { api, newKey, rootKey, send, unique } from './support/cluster';
@@ -34,7 +35,7 @@ test('a key is shown once, and can be rotated and revoked', async ({ page }) => 
   await button(page, 'New key').click();
   await field(page, 'Role').selectOption('reader');
   await answer(page, 'Create key', { Description: description, Namespaces: 'orders, shop.*', 'Expires in': 'soon' });
-  await expect(dialog(page).getByRole('alert')).toContainText('expires_in');
+  await expect(dialog(page).getByRole('alert')).toContainText('“Expires in” must be');
   await answer(page, 'Create key', { 'Expires in': '90d' });
   const first = await takeSecret(page);
 
@@ -120,6 +121,24 @@ test('a new key warns of a namespace that does not exist', async ({ page }) => {
   await answer(page, 'Create key', { Description: 'Mistyped', Namespaces: 'invoices, invocies' });
   await expect(dialog(page).locator('.notice')).toHaveText([/namespace invocies does not exist/]);
   await screenshots(page, 'key-warning');
+});
+
+test('token issuers are listed with whom they accept', async ({ page }) => {
+  const name = unique('login');
+  const { publicKey } = generateKeyPairSync('ec', { namedCurve: 'P-256' });
+  await api(`PUT /v1/token-issuers/${name}`, {
+    issuer: `https://${name}.example`,
+    audience: 'tidemark',
+    algorithms: ['ES256'],
+    claims: { team: ['billing', 'support'] },
+    jwks: { keys: [{ ...publicKey.export({ format: 'jwk' }), kid: 'one' }] },
+    grants: [{ role: 'reader', namespaces: ['invoices'] }],
+  });
+  await open(page, '/keys');
+  await link(page, 'Token issuers').click();
+  await expect(rows(page, 'Token issuers', name)).toContainText(/team is billing or support\s*reader on invoices/);
+  await screenshots(page, 'token-issuers');
+  await api(`DELETE /v1/token-issuers/${name}`);
 });
 
 test('a tenant is created, given quotas and deleted', async ({ page }) => {

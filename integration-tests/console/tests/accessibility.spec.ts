@@ -42,6 +42,7 @@ const PAGES = {
   audit: '/audit?action=key',
   requests: '/logs?path=/v1/keys',
   keys: '/keys',
+  'token-issuers': '/token-issuers',
   tenants: '/tenants',
   tenant: '/tenants/default',
 };

@@ -5,7 +5,7 @@ import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import type { Page } from '@playwright/test';
 import type { CompensationPage } from '#api';
-import { api, newSequence, nodes, rootKey, unique } from './support/cluster';
+import { api, newSequence, nodes, rootKey, send, unique } from './support/cluster';
 import {
   answer,
   button,
@@ -47,7 +47,7 @@ test.afterAll(async () => {
   await deployment.stop();
   for (const id of [retried, dismissed]) {
     const [step] = (await api<CompensationPage>(`GET /v1/compensations?transaction=${id}`)).compensations;
-    await api(`POST /v1/compensations/${step.id}/retry`);
+    await send(`POST /v1/compensations/${step.id}/retry`); // It may have succeeded by itself.
   }
   receiver.unref();
 });

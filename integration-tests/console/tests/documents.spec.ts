@@ -201,6 +201,22 @@ test('a credit note is issued once, even if its response is lost', async ({ page
   await field(page, 'Take the number from').selectOption(notes);
   await answer(page, 'Issue credit note', { Series: 'CN', Ref: `credit-${invoice}` });
   await expect(dialog(page)).toContainText('No new number was issued');
+  await answer(page, 'Close');
+
+  await button(page, `Credit note for ${invoice}`).click();
+  await field(page, 'Take the number from').selectOption(invoices);
+  await answer(page, 'Issue credit note', { Ref: 'mistyped', Date: '2016-01-10' });
+  await expect(dialog(page).locator('.notice.warning')).toContainText(['2016-01-10']);
+  await screenshots(page, 'credit-note-warning');
+  await answer(page, 'Close');
+
+  await button(page, `Cancel ${invoice}`).click();
+  await expect(dialog(page)).toContainText('It is already corrected by');
+  await screenshots(page, 'cancel-corrected');
+  await answer(page, 'Back');
+  await link(page, note).click();
+  await button(page, `Cancel ${note}`).click();
+  await expect(dialog(page)).toContainText(`It corrects ${invoice}`);
 });
 
 test('the second of two users learns that the first was earlier', async ({ page }) => {

@@ -1,4 +1,4 @@
-import type { Namespace } from '#api';
+import type { Namespace, NamespacePage } from '#api';
 import { api, issue, newKey, newSequence, send, unique } from './support/cluster';
 import {
   answer,
@@ -12,9 +12,12 @@ import {
   link,
   menu,
   open,
+  PHONE,
   rows,
   screenshots,
   test,
+  upload,
+  visit,
 } from './support/console';
 
 test('the list is searched while typing, and paged by the server', async ({ page }) => {
@@ -39,6 +42,40 @@ test('the list is searched while typing, and paged by the server', async ({ page
   await filter.fill('no-such-name');
   await expect(page.getByRole('main')).toContainText('No namespace has no-such-name in its name');
   await Promise.all(names.map((name) => api(`DELETE /v1/namespaces/${name}`)));
+});
+
+test('the nearest end comes first, and a layout and a long description are shown as they are', async ({ page }) => {
+  const prefix = unique('ending');
+  const [flakes, short] = [`${prefix}-a`, `${prefix}-z`];
+  const layout = { time_bits: 42, worker_bits: 9, sequence_bits: 12 };
+  await api(`PUT /v1/namespaces/${flakes}`, { kind: 'snowflake', layout, description: 'x'.repeat(200) });
+  await api(`PUT /v1/namespaces/${short}`, { kind: 'sequence', mode: 'monotonic', max: '10' });
+  await api('POST /generate', { namespace: short, count: 9 });
+  const ending = async () => (await api<NamespacePage>(`GET /v1/namespaces?ending=true&search=${short}`)).namespaces;
+  await expect.poll(ending).toHaveLength(1);
+  await open(page, `/namespaces?search=${prefix}`);
+  await expect(rows(page, 'Namespaces')).toContainText(['few left', flakes]);
+  await screenshots(page, 'namespaces-ending');
+
+  await page.setViewportSize(PHONE);
+  for (const path of [`/namespaces?search=${prefix}`, `/namespaces/${flakes}`]) {
+    await visit(page, path);
+    expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(PHONE.width);
+  }
+  await screenshots(page, 'namespace-long-description');
+  await link(page, 'Edit').click();
+  await expect(fact(page, 'Layout')).toHaveText('42 time, 9 worker and 12 sequence bits');
+  await screenshots(page, 'editor-layout');
+
+  // Only minutes without a request would make it idle.
+  const end = { severity: 'warning', exhausted_at: new Date(Date.now() + 180_000) };
+  const json = { ...(await ending())[0], per_second: 0, nearest_end: end };
+  await page.route(`/v1/namespaces/${short}`, (route) => route.fulfill({ json }));
+  await visit(page, `/namespaces/${short}`);
+  await expect(fact(page, 'Runs out')).toContainText('at its earlier rate');
+  await screenshots(page, 'namespace-idle');
+  // Its finding would show in other tests.
+  await api(`DELETE /v1/namespaces/${short}`);
 });
 
 test('a new namespace has a live preview with warnings and field errors', async ({ page }) => {
@@ -165,6 +202,21 @@ test("an edit doesn't overwrite someone else's", async ({ page }) => {
   await expect(page.getByRole('alert')).toContainText('Changed by someone else');
   await expect(field(page, 'Description')).toHaveValue('Mine');
   expect((await api<Namespace>(`GET /v1/namespaces/${name}`)).description).toBe('Theirs');
+
+  await visit(page, `/namespaces/${name}/edit`);
+  await field(page, 'Description').fill('Mine again');
+  await page.route(
+    `/v1/namespaces/${name}`,
+    async (route) => {
+      await api(`PATCH /v1/namespaces/${name}`, route.request().postDataJSON());
+      await route.abort();
+    },
+    { times: 1 },
+  );
+  await button(page, 'Save changes').click();
+  await expect(page.getByRole('alert')).toContainText('No response');
+  await button(page, 'Save changes').click();
+  await expect(page.getByRole('alert')).toContainText('Probably saved already');
 });
 
 test('deleting asks first', async ({ page }) => {
@@ -184,7 +236,11 @@ test('deleting asks first', async ({ page }) => {
   expect((await send(`GET /v1/namespaces/${name}`)).status).toBe(404);
 
   await page.goBack();
-  await expect(page.getByRole('alert')).toContainText(name);
+  await expect(page.getByRole('main')).toContainText(`Namespace ${name} was deleted`);
+  await screenshots(page, 'namespace-deleted');
+  await button(page, `Undelete ${name}`).click();
+  await answer(page, 'Undelete namespace');
+  await expect(card(page, 'Rule')).toBeVisible();
 });
 
 test('a deleted name shows its next number, and its namespace comes back as it was', async ({ page }) => {
@@ -197,16 +253,26 @@ test('a deleted name shows its next number, and its namespace comes back as it w
 
   await open(page, '/new-namespace');
   await field(page, 'Name').fill(name);
+  await expect(card(page, 'Preview')).toContainText('had another format');
+  await screenshots(page, 'preview-refused');
   await field(page, 'Restart counting').selectOption('none');
+  await field(page, 'Time zone').fill('');
   await field(page, 'Template').fill(template);
   await expect(card(page, 'Preview').getByRole('listitem').first()).toHaveText(`${name}/002`);
   await link(page, 'undelete it').click();
   await expect(heading(page)).toHaveText('Deleted namespaces');
   await expect(rows(page, 'Namespaces')).toContainText(['Spare parts']);
 
+  // Undeleting has no place of its own for warnings, like most changes. This twin causes one.
+  await newSequence('twin', { template });
   await button(page, `Undelete ${name}`).click();
   await answer(page, 'Undelete namespace');
   await expect(heading(page)).toHaveText(name);
+  const warnings = page.getByRole('status', { name: 'Warnings' });
+  await expect(warnings).toContainText('can print the same IDs');
+  await screenshots(page, 'warnings');
+  await link(menu(page), 'Namespaces').click();
+  await expect(warnings).toHaveCount(0);
   expect(await api(`GET /v1/namespaces/${name}`)).toMatchObject(rule);
 });
 
@@ -228,6 +294,15 @@ test("the form asks about another system's numbers instead of warning about a hi
   await link(page, 'Namespace').click();
   await expect(preview.locator('.notice')).toHaveText([/Has another system issued these numbers\?/]);
   await expect(link(preview, 'Continue after its last number')).toBeVisible();
+
+  const reminder = page.getByText(`${name} would repeat the numbers`);
+  await expect(reminder).toBeVisible();
+  await visit(page, `/documents/${name}/import`);
+  await upload(page, ['id,ref', `${name}/20250101/001,old-order`]);
+  await button(page, 'Import…').click();
+  await answer(page, 'Import documents');
+  await expect(card(page, 'Result')).toBeVisible();
+  await expect(reminder).toHaveCount(0);
 });
 
 test('a counter that should continue is not forgotten until it does', async ({ page }) => {

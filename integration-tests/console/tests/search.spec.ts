@@ -10,6 +10,7 @@ import {
   open,
   rows,
   screenshot,
+  screenshots,
   search,
   signIn,
   test,
@@ -59,7 +60,11 @@ test('a snowflake shows its namespace, time and node, and every layout that fits
   await search(page, `"${id}"`);
   await expect(fact(found, 'Namespace')).toHaveText([name, twin]);
   await expect(found.first()).toContainText('Several layouts fit');
-  await screenshot(page, 'search-snowflake');
+  await screenshots(page, 'search-snowflake');
+
+  await field(page, 'Only in namespace').fill(twin);
+  await button(page, 'Apply').click();
+  await expect(fact(found, 'Namespace')).toHaveText([twin]);
 });
 
 test('an invoice is found by its number and by its ref, with its state, issuer and events', async ({ page }) => {
@@ -74,6 +79,12 @@ test('an invoice is found by its number and by its ref, with its state, issuer a
     await expect(fact(found, 'Reason')).toHaveText('The customer ordered twice by mistake');
     await expect(rows(page, 'Events', 'document.cancelled')).toHaveCount(1);
   }
+  await link(card(page, invoice), 'Show in register').click();
+  await expect(rows(page, 'Documents')).toHaveText([new RegExp(invoice)]);
+  await screenshots(page, 'register-one-document');
+  await link(page, 'Show all that the filters select').click();
+  await expect(page).not.toHaveURL(/id=/);
+  await search(page, invoice);
   await link(card(page, invoice), 'invoices').click();
   await expect(heading(page)).toHaveText('invoices');
 });
@@ -109,6 +120,11 @@ test('support learns from one card why a number is cancelled, missing or unknown
   await screenshot(page, 'search-cancelled');
   await page.getByText('other match').click();
   await expect(card(page, `INV-${year - 1}-000031`)).toBeVisible();
+
+  // A transaction may span namespaces that this key can't read.
+  await visit(page, '/documents/invoices');
+  await expect(rows(page, 'Documents', 'order-9022')).toBeVisible();
+  await expect(page.locator('main a[href*="/transactions/"]')).toHaveCount(0);
 });
 
 test('a transaction is found by its id, and links to its page', async ({ page }) => {
@@ -137,4 +153,5 @@ test('a pasted key stays out of the URL', async ({ page }) => {
   await search(page, rootKey);
   await expect(page.locator('#toasts')).toContainText("so it wasn't sent");
   await expect(page).toHaveURL('/console/search');
+  await expect(page.getByRole('searchbox')).toHaveValue('');
 });

@@ -1,5 +1,5 @@
 import type { CompensationPage } from '#api';
-import { api, newSequence, openTransaction } from './support/cluster';
+import { api, newSequence, openTransaction, send } from './support/cluster';
 import {
   answer,
   button,
@@ -12,6 +12,7 @@ import {
   link,
   open,
   rows,
+  screenshots,
   test,
   visit,
 } from './support/console';
@@ -23,6 +24,9 @@ test('the list shows open transactions, and others by state', async ({ page }) =
 
   await field(page, 'State').selectOption('voided');
   await expect(rows(page, 'Transactions', 'order-9020')).toContainText('Voided');
+  const opened = await rows(page, 'Transactions').locator('[data-heading=Opened]').allInnerTexts();
+  expect(opened).toEqual(opened.toSorted().reverse());
+  await screenshots(page, 'transactions');
   await page.goBack();
   await expect(field(page, 'State')).toHaveValue('open');
   await expect(link(page, 'order-9030')).toBeVisible();
@@ -44,6 +48,12 @@ test('voiding a transaction runs its compensations, the last step first', async 
   await expect(button(page, 'Void transaction')).toHaveCount(0);
   await link(page, 'Events').click();
   await expect(rows(page, 'Events', 'transaction.voided')).toHaveCount(1);
+  await visit(page, `/audit?object=${id}`);
+  await expect(link(rows(page, 'Events', 'compensation.done'), id)).toHaveCount(2);
+  await screenshots(page, 'audit-compensations');
+
+  const [done] = (await api<CompensationPage>(`GET /v1/compensations?transaction=${id}`)).compensations;
+  expect((await send(`POST /v1/compensations/${done.id}/retry`)).status).toBe(409);
 });
 
 test('a committed transaction can be cancelled from its document, which calls no compensation', async ({ page }) => {

@@ -6,6 +6,7 @@ import { forgetHealth, watchHealth } from './core/health.js';
 import { currentPage, href, navigate, onNavigation } from './core/router.js';
 import { identify, session } from './core/session.js';
 import { View } from './core/view.js';
+import { setWarnings } from './core/warnings.js';
 import { signInScreen, waitingScreen } from './pages/sign-in.js';
 import { homePage, openPage } from './routes.js';
 import { applyTheme, focusHeading, focusSearchOnSlash, revealCurrentSection, shell } from './shell.js';
@@ -75,6 +76,7 @@ function showSignIn(reason) {
   const optional = session.caller !== null && !credential.get() && !reason;
   closePage();
   forgetHealth();
+  setWarnings([]);
   credential.clear();
   session.caller = null;
   document.title = 'Sign in · Tidemark';
@@ -91,6 +93,10 @@ applyTheme();
 onNavigation(showPage);
 addEventListener('keydown', focusSearchOnSlash);
 addEventListener('named', () => view?.redraw());
+addEventListener('warned', () => {
+  view?.redraw();
+  requestAnimationFrame(() => document.getElementById('warnings')?.scrollIntoView({ block: 'nearest' }));
+});
 addEventListener('sign-in', () => showSignIn());
 addEventListener('unauthenticated', (event) => {
   // The key was revoked or has expired, or access control was turned on.

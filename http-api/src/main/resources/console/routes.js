@@ -20,6 +20,7 @@ import { registersPage } from './pages/register/registers.js';
 import { requestsPage } from './pages/requests.js';
 import { searchPage } from './pages/search.js';
 import { tenantPage, tenantsPage } from './pages/tenants.js';
+import { tokenIssuersPage } from './pages/token-issuers.js';
 import { transactionPage } from './pages/transaction.js';
 import { transactionsPage } from './pages/transactions.js';
 import { usagePage } from './pages/usage.js';
@@ -66,6 +67,7 @@ const ROUTES = [
   { path: '/keys', section: 'access', needs: 'audit', open: keysPage },
   { path: '/tenants', section: 'access', needs: 'root', open: tenantsPage },
   { path: '/tenants/*', section: 'access', needs: 'root', open: tenantPage },
+  { path: '/token-issuers', section: 'access', needs: 'root', open: tokenIssuersPage },
   { path: '/usage', section: 'access', needs: 'audit', open: usagePage },
 ];
 

@@ -8,13 +8,14 @@ import { credential, curl, selectedTenant, withoutSecret } from './core/api.js';
 import { briefHealth } from './core/health.js';
 import { href, navigate } from './core/router.js';
 import { askToSignIn, can, currentTenant, session } from './core/session.js';
+import { setWarnings, unreadWarnings } from './core/warnings.js';
 import { reminders } from './pages/register/reminder.js';
 import { allowedSections } from './routes.js';
 import { inform, toast } from './ui/dialog.js';
 import { onSubmit } from './ui/form.js';
 import { prose } from './ui/format.js';
 import { icon } from './ui/icons.js';
-import { copyable } from './ui/parts.js';
+import { copyable, notice } from './ui/parts.js';
 
 const THEME = 'tidemark.theme';
 
@@ -42,11 +43,19 @@ export function shell(page, view, signOut) {
           <h1 tabindex="-1"><bdi>${page.title}</bdi></h1>
           <div class="actions">${commandsButton(view)}${page.actions?.()}</div>
         </header>
+        ${warnings()}
         ${reminders(view)}
         ${keyed(location.pathname, page.content())}
       </main>
       <div id="toasts" role="status"></div>
     </div>`;
+}
+
+function warnings() {
+  const lines = unreadWarnings().map((each) => html`<span class="line">${prose(each)}</span>`);
+  if (lines.length === 0) return nothing;
+  const hide = html`<button type="button" class="link" @click=${() => setWarnings([])}>Hide</button>`;
+  return html`<div id="warnings" role="status" aria-label="Warnings">${notice('warning', 'Done, but check this', [lines, hide])}</div>`;
 }
 
 function healthIndicator() {
@@ -81,9 +90,12 @@ function searchBox(view) {
 
 /** @param {FormValues} values */
 function search({ q = '' }) {
-  if (withoutSecret(q) !== q)
+  if (withoutSecret(q) === q) {
+    navigate(href('/search', { q }));
+  } else {
+    /** @type {HTMLInputElement} */ (document.getElementById('search')).value = '';
     toast("That looks like an API key or a token, so it wasn't sent. Keys are listed under Access.");
-  else navigate(href('/search', { q }));
+  }
 }
 
 /** @param {() => void} signOut */

@@ -1,6 +1,7 @@
 // Requests to the public HTTP API of the node that served the console.
 
 /** @import { FieldError, Problem } from '#api' */
+import { setWarnings } from './warnings.js';
 
 /**
  * @typedef {Record<string, string | string[] | number | null | undefined>} Query
@@ -17,9 +18,12 @@
 const CREDENTIAL = 'tidemark.credential';
 const TIMEOUT_MILLIS = 15_000;
 const UPLOAD_TIMEOUT_MILLIS = 600_000;
-const CLUSTER_WIDE = /^\/(logs|health|v1\/(caller|cluster|tenants|usage))/;
+const CLUSTER_WIDE = /^\/(logs|health|v1\/(caller|cluster|tenants|token-issuers|usage))/;
 const API_KEY = /tmk_([a-z0-9]{16})/;
 const OTHER_SECRET = /eyJ[\w-]+\.eyJ[\w-]+\.|whsec_[\w+/]{16}/;
+
+/** The latest change that got no response. If it was made, its repetition fails its condition. */
+let unanswered = '';
 
 /** A failed request. The status is 0 if there was no response. */
 export class ApiError extends Error {
@@ -130,10 +134,20 @@ export async function send(request, signal) {
     body: request.file ?? JSON.stringify(request.body),
     signal: AbortSignal.any(signal ? [signal, timeout.signal] : [timeout.signal]),
   })
-    .catch(() => Promise.reject(noResponse(request)))
+    .catch(() => {
+      if (isChange(request)) unanswered = JSON.stringify(request);
+      throw noResponse(request);
+    })
     .finally(() => clearTimeout(timer));
   if (response.ok) return response;
 
+  if (response.status >= 500 && isChange(request)) unanswered = JSON.stringify(request);
+  if (response.status === 412 && unanswered === JSON.stringify(request)) {
+    throw new ApiError(412, {
+      title: 'Probably saved already',
+      detail: 'Your earlier attempt seems to have succeeded after all. Reload this page to check.',
+    });
+  }
   if (response.status === 412 && headers.has('If-Match')) {
     throw new ApiError(412, {
       title: 'Changed by someone else',
@@ -155,7 +169,7 @@ export async function send(request, signal) {
  * @param {ApiRequest} request
  */
 function isChange({ method, path, query, body }) {
-  if (method === 'POST' && /\/(preview|reconcile)$/.test(path)) return false;
+  if (method === 'POST' && /\/(preview|reconcile|series\/read)$/.test(path)) return false;
   return method !== undefined && !query?.dry_run && !Object(body).dry_run;
 }
 
@@ -168,13 +182,16 @@ function noResponse(request) {
 }
 
 /**
+ * Returns the response's JSON. Every change passes here, so that none of its warnings is lost.
  * @template T
  * @param {ApiRequest} request
  * @param {AbortSignal} [signal]
  * @returns {Promise<T>}
  */
 export async function call(request, signal) {
-  return (await send(request, signal)).json();
+  const body = await (await send(request, signal)).json();
+  if (isChange(request)) setWarnings(body.warnings ?? []);
+  return body;
 }
 
 /**

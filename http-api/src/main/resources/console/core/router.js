@@ -2,6 +2,7 @@
 
 /** @import { Query } from './api.js' */
 import { selectedTenant, withQuery } from './api.js';
+import { setWarnings } from './warnings.js';
 
 const BASE = '/console';
 
@@ -41,16 +42,24 @@ export function navigate(url, { replace = false } = {}) {
 
 /**
  * Calls the listener after every navigation, and handles the console's links without a page load.
+ * Warnings follow a change to its result's page, and end when the user moves on.
  * @param {() => void} listener
  */
 export function onNavigation(listener) {
-  addEventListener('popstate', listener);
+  addEventListener('popstate', (event) => {
+    if (event.isTrusted) setWarnings([]);
+    listener();
+  });
   addEventListener('click', (event) => {
     const url = event.target instanceof Element ? event.target.closest('a')?.getAttribute('href') : null;
     if (!url?.startsWith(BASE) || event.altKey) return;
     event.preventDefault();
     // A tab inherits the credential only if a script opens it.
-    if (event.ctrlKey || event.metaKey || event.shiftKey) window.open(url);
-    else navigate(url);
+    if (event.ctrlKey || event.metaKey || event.shiftKey) {
+      window.open(url);
+    } else {
+      setWarnings([]);
+      navigate(url);
+    }
   });
 }

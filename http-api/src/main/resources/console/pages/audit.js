@@ -156,9 +156,13 @@ export function eventsTable(events) {
  * Links the object, unless it belongs to another tenant, where the same name means something else.
  * @param {AuditEvent} event
  */
-function objectOf({ action, object, tenant }) {
+function objectOf(event) {
+  const { action, object, tenant } = event;
   if (tenant !== currentTenant()) return html`${code(object)}<small>Tenant ${tenant}</small>`;
   if (action?.startsWith('transaction.')) return transactionLink(object);
+  if (action?.startsWith('compensation.') && 'transaction' in event) {
+    return html`${transactionLink(String(event.transaction))}<small>${code(object)}</small>`;
+  }
   if (action?.startsWith('key.') && object) return who(`key:${object}`);
   return ABOUT_A_NAMESPACE.test(action ?? '') ? namespaceLink(object) : code(object);
 }

@@ -111,13 +111,14 @@ export function compensationButtons({ id, state, url, next_attempt_at: next }, r
   if (!can('manage') || (state !== 'dead' && state !== 'pending')) return nothing;
 
   async function retry() {
+    /** @type {Compensation | undefined} */
     const retried = await ask({
       title: 'Retry this compensation?',
       text: html`Tidemark calls ${code(url)} again now.`,
       confirm: 'Retry now',
       request: () => ({ method: 'POST', path: path`/v1/compensations/${id}/retry` }),
     });
-    if (retried) toast('The compensation is being retried.');
+    if (retried) toast(`The compensation ${retried.state === 'done' ? 'has succeeded' : 'is being retried'}.`);
     reload();
   }
 

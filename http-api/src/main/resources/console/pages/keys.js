@@ -5,7 +5,7 @@
 import { html, nothing } from 'lit-html';
 import { credential, idempotencyHeader, path } from '../core/api.js';
 import { askToSignIn, can, currentTenant, session, signIn } from '../core/session.js';
-import { ask, inform, toast } from '../ui/dialog.js';
+import { ask, inform, toast, warningsOf } from '../ui/dialog.js';
 import { filters } from '../ui/form.js';
 import { code, relativeTime, time } from '../ui/format.js';
 import { badge, copyable, empty, loaded, notice, tabs } from '../ui/parts.js';
@@ -34,7 +34,12 @@ export function accessTabs(current) {
   const links = [
     { name: 'API keys', page: '/keys' },
     { name: 'Usage', page: '/usage' },
-    ...(can('root') ? [{ name: 'Tenants', page: '/tenants' }] : []),
+    ...(can('root')
+      ? [
+          { name: 'Tenants', page: '/tenants' },
+          { name: 'Token issuers', page: '/token-issuers' },
+        ]
+      : []),
   ];
   return tabs(links.map((link) => ({ ...link, current: link.page === current })));
 }
@@ -186,8 +191,8 @@ function nameCell(key) {
     ${key.warnings?.map((warning) => html`<small class="warning">${warning}</small>`)}`;
 }
 
-/** @param {Key} key */
-function roles({ grants }) {
+/** @param {Pick<Key, 'grants'>} holder */
+export function roles({ grants }) {
   return grants.map(({ role, namespaces }) => {
     const limits = namespaces?.filter((pattern) => pattern !== '*').join(', ');
     return html`<div>${role}${limits ? html` on ${code(limits)}` : nothing}</div>`;
@@ -213,7 +218,7 @@ async function create() {
           session.caller?.root && currentTenant() === 'default' ? [...TENANT_ROLES, ...CLUSTER_ROLES] : TENANT_ROLES,
       },
       { name: 'namespaces', label: 'Namespaces', placeholder: 'all', hint: 'Such as: invoices, shop.*' },
-      { name: 'expires_in', label: 'Expires in', placeholder: 'with your key, or such as 90d' },
+      { name: 'expires_in', label: 'Expires in', placeholder: 'with your key, or such as 90d or 1y' },
     ],
     confirm: 'Create key',
     request: ({ description, role, namespaces, expires_in }) => ({
@@ -286,6 +291,6 @@ async function showSecret(key) {
     html`
       <p>It is shown only this once. Tidemark keeps just a hash of it.</p>
       ${copyable(key.key)}
-      ${key.warnings?.map((warning) => notice('warning', 'Warning', warning))}`,
+      ${warningsOf(key)}`,
   );
 }

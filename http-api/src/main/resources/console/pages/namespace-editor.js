@@ -9,11 +9,13 @@ import { repeat } from 'lit-html/directives/repeat.js';
 import { ApiError, call, path } from '../core/api.js';
 import { href, navigate } from '../core/router.js';
 import { can, grantedPatterns } from '../core/session.js';
+import { markRead } from '../core/warnings.js';
 import { toast } from '../ui/dialog.js';
 import { field, onSubmit } from '../ui/form.js';
 import { code } from '../ui/format.js';
-import { card, empty, facts, failure, loaded } from '../ui/parts.js';
-import { previewedIds } from './namespace.js';
+import { card, empty, facts, failure } from '../ui/parts.js';
+import { previewedIds, UNUSED_PERIODS } from './namespace.js';
+import { deletedUrl, isAboutDeleted, loadedNamespace } from './namespaces.js';
 import { isContinuable } from './register/frame.js';
 import { remindToContinue } from './register/reminder.js';
 import { saveWithRetention } from './retention.js';
@@ -21,6 +23,7 @@ import {
   applicableFields,
   isFixed,
   isUnprinted,
+  layoutInWords,
   PRESETS,
   patchOf,
   ruleOf,
@@ -61,7 +64,7 @@ export function editNamespacePage(view, name) {
     { path: path`/v1/namespaces/${name}` },
     { read: async (response) => new Editor(view, await response.json()) },
   );
-  return { title: `Edit ${name}`, content: () => loaded(editor, (value) => value.draw()) };
+  return { title: `Edit ${name}`, content: () => loadedNamespace(name, editor, (value) => value.draw()) };
 }
 
 class Editor {
@@ -152,6 +155,7 @@ class Editor {
     const { stored, values } = this;
     const sequence = values.kind === 'sequence';
     const fields = applicableFields(values).filter((each) => (stored?.frozen ? isFixed(each, stored) : each.frozen));
+    const shown = Object.fromEntries(fields.map((each) => [each.label, shownValue(each, values)]));
     const when = sequence ? 'Once the first number is issued or imported' : 'Once the namespace is created';
     return card(
       stored?.frozen ? 'What is permanent' : 'What becomes permanent',
@@ -160,7 +164,7 @@ class Editor {
           ${stored?.frozen ? 'These' : `${when}, these`} settings can't change, because an ID could then repeat.
           ${sequence && !isUnprinted(values) ? html`The template can change only in safe ways, such as from ${code('{seq:4}')} to ${code('{seq:4+}')}.` : nothing}
         </p>
-        ${facts(Object.fromEntries(fields.map((each) => [each.label, shownValue(each, values)])))}`,
+        ${facts(stored?.layout ? { ...shown, Layout: layoutInWords(stored.layout) } : shown)}`,
     );
   }
 
@@ -190,6 +194,13 @@ class Editor {
   #previewed() {
     if (!this.#allowed()) {
       return empty('No preview', `Your key can manage only these names: ${grantedPatterns('manage')?.join(', ')}`);
+    }
+    if (isAboutDeleted(this.#previewError)) {
+      const undelete = html`<a href=${deletedUrl(this.values.name)}>undelete it</a>`;
+      return empty(
+        'No preview',
+        html`A deleted namespace of this name had another format, and an ID could repeat. Choose another name, or ${undelete}.`,
+      );
     }
     if (this.#previewError) return empty('No preview', this.#previewError.message);
     return this.#preview ? previewedIds(this.#preview, this.stored) : nothing;
@@ -260,6 +271,8 @@ class Editor {
       /** @type {Namespace | undefined} */
       const saved = await (this.#mayDeleteDocuments() ? saveWithRetention(request, this.view.signal) : call(request));
       if (saved) {
+        // The form asks about other systems in its own words.
+        markRead(saved.warnings?.filter((each) => UNUSED_PERIODS.test(each) || this.#preview?.warnings.includes(each)));
         const continues = this.#asksAboutPreviousSystem() && this.values.previous_system;
         if (continues) remindToContinue(saved.name, true);
         navigate(href(continues ? path`/documents/${saved.name}/continue` : path`/namespaces/${saved.name}`));
@@ -281,13 +294,19 @@ class Editor {
 
   /** @param {ApiError} error */
   #explained(error) {
+    if (isAboutDeleted(error)) {
+      return new ApiError(error.status, {
+        title: 'A namespace of this name was deleted',
+        detail: 'Nothing was saved. Choose another name, or undelete it under Namespaces, Deleted.',
+      });
+    }
     if (error.code === 'rule_frozen') {
       return new ApiError(error.status, {
         title: 'This change could repeat an ID',
         detail: `IDs may already have been issued under this name, so nothing was saved. For another format, create a namespace with another name and prefix. Details: ${error.message}`,
       });
     }
-    if (error.status !== 412 || this.stored) return error;
+    if (error.code !== 'precondition_failed' || this.stored) return error;
     return new ApiError(error.status, {
       title: 'The name is taken',
       detail: 'Choose another name, or edit the existing namespace.',

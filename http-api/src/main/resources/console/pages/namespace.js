@@ -6,19 +6,20 @@ import { html, nothing } from 'lit-html';
 import { ApiError, curl, path } from '../core/api.js';
 import { href, navigate } from '../core/router.js';
 import { can, currentTenant } from '../core/session.js';
-import { ask, inform, toast } from '../ui/dialog.js';
+import { ask, inform, toast, warningsOf } from '../ui/dialog.js';
 import { code, count, counted, time } from '../ui/format.js';
 import { card, copyable, facts, loaded, notice } from '../ui/parts.js';
-import { deletedUrl, exhaustion, kindOf, rateOf } from './namespaces.js';
+import { deletedUrl, exhaustion, isAboutDeleted, kindOf, loadedNamespace, rateOf } from './namespaces.js';
 import { isContinuable } from './register/frame.js';
+import { remindToContinue } from './register/reminder.js';
 import { retentionNotice } from './retention.js';
-import { isUnprinted } from './rule-fields.js';
+import { isUnprinted, layoutInWords } from './rule-fields.js';
 import { seriesCard } from './series.js';
 
 const REFRESH_MILLIS = 5000;
 
 /** The API's warning that an open past period may have been numbered elsewhere. It names a field and a command. */
-const UNUSED_PERIODS = /^late opens periods/;
+export const UNUSED_PERIODS = /^late opens periods/;
 
 /** The API's warning that a new rule has the name of a deleted namespace. */
 const DELETED_NAME = /^this name was deleted/;
@@ -49,12 +50,13 @@ export function namespacePage(view, name) {
 
   return {
     title: name,
-    actions: () => (namespace.value ? actions(namespace.value) : nothing),
+    actions: () => (namespace.value && !isAboutDeleted(namespace.error) ? actions(namespace.value) : nothing),
     content: () =>
-      loaded(
+      loadedNamespace(
+        name,
         namespace,
         (value) => html`
-          ${value.description ? html`<p class="muted">${value.description}</p>` : nothing}
+          ${value.description ? html`<p class="muted"><bdi>${value.description}</bdi></p>` : nothing}
           ${value.held ? notice('bad', 'On hold after a restore', html`It issues nothing until you import what it issued after the backup, and run ${code(`tidemark namespace resume ${name}`)}.`) : nothing}
           ${retentionNotice(value)}
           <div class="columns wide-first">${columns(value)}</div>`,
@@ -95,6 +97,7 @@ async function remove(namespace) {
     },
   });
   if (!deleted) return;
+  remindToContinue(name, false);
   navigate(href('/namespaces'));
   toast(`Deleted namespace ${name}.`);
 }
@@ -135,8 +138,7 @@ function rule(namespace) {
     'Series counter': namespace.series_counter,
     'Allowed series': namespace.allowed_series?.join(', '),
     'Longest ID': namespace.max_length && counted(namespace.max_length, 'character'),
-    Layout:
-      layout && `${layout.time_bits} time, ${layout.worker_bits} worker and ${layout.sequence_bits} sequence bits`,
+    Layout: layout && layoutInWords(layout),
     Epoch: time(layout?.epoch),
     Workers: namespace.workers,
     'Documents kept': isUnprinted(namespace) ? null : (namespace.retention ?? 'for ever'),
@@ -169,7 +171,7 @@ function howToUse(namespace, reload) {
       request: () => request,
     });
     reload();
-    if (generated?.id) await inform('Your ID', copyable(generated.id));
+    if (generated?.id) await inform('Your ID', [warningsOf(generated), copyable(generated.id)]);
   }
 
   // A trial would leave a document in the books, or open a series.

@@ -1,6 +1,7 @@
 // The list of namespaces.
 
 /** @import { Namespace, NamespacePage } from '#api' */
+/** @import { ApiError } from '../core/api.js' */
 /** @import { Page, Resource, View } from '../core/view.js' */
 /** @import { Column } from '../ui/table.js' */
 import { html, nothing } from 'lit-html';
@@ -10,7 +11,7 @@ import { can } from '../core/session.js';
 import { ask, toast } from '../ui/dialog.js';
 import { filters } from '../ui/form.js';
 import { code, compact, count, NONE, relativeTime, time } from '../ui/format.js';
-import { badge, empty, loaded } from '../ui/parts.js';
+import { badge, empty, loaded, notice } from '../ui/parts.js';
 import { pagedTable } from '../ui/table.js';
 
 const REFRESH_MILLIS = 10_000;
@@ -80,7 +81,28 @@ function deletedPage(view) {
   };
 }
 
-/** @param {Namespace} namespace */
+/**
+ * Returns whether a request failed because a namespace was deleted.
+ * @param {ApiError | undefined} error
+ */
+export function isAboutDeleted(error) {
+  return Boolean(error?.message.includes('/undelete'));
+}
+
+/**
+ * Shows a namespace's page or, if it was deleted, the way back.
+ * @template T
+ * @param {string} name
+ * @param {Resource<T>} resource
+ * @param {(value: T) => unknown} show
+ */
+export function loadedNamespace(name, resource, show) {
+  if (!isAboutDeleted(resource.error)) return loaded(resource, show);
+  const text = html`Its rule, counters and documents are kept. <span class="line">${undeleteButton({ name })}</span>`;
+  return notice('info', `Namespace ${name} was deleted`, text);
+}
+
+/** @param {Pick<Namespace, 'name'>} namespace */
 function undeleteButton({ name }) {
   async function undelete() {
     const undeleted = await ask({
@@ -147,11 +169,12 @@ function valuesLeft({ nearest_end: end }) {
 }
 
 /** @param {Namespace} namespace */
-export function exhaustion({ nearest_end: end }) {
+export function exhaustion({ nearest_end: end, per_second: rate }) {
   const at = end?.exhausted_at;
+  const idle = at && rate === 0 ? html`<small>at its earlier rate</small>` : nothing;
   if (end?.severity === 'critical') return badge('exhausted', 'bad');
   if (end?.severity === 'warning')
-    return html`<span class="badge warning">${at ? relativeTime(at) : 'few left'}</span>`;
+    return html`<span class="badge warning">${at ? relativeTime(at) : 'few left'}</span>${idle}`;
   if (!at) return NONE;
-  return Date.parse(at) - Date.now() < NEVER_MILLIS ? relativeTime(at) : 'in over 1,000 years';
+  return Date.parse(at) - Date.now() < NEVER_MILLIS ? html`${relativeTime(at)}${idle}` : 'in over 1,000 years';
 }

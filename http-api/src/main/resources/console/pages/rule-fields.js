@@ -229,6 +229,11 @@ export function shownValue({ name, options, placeholder }, values) {
   return values[name] || (placeholder?.startsWith('such as') ? undefined : placeholder);
 }
 
+/** @param {NonNullable<Namespace['layout']>} layout */
+export function layoutInWords({ preset, time_bits: time, worker_bits: worker, sequence_bits: counter }) {
+  return `${preset ? `${preset}: ` : ''}${time} time, ${worker} worker and ${counter} sequence bits`;
+}
+
 /** @param {FormValues} values */
 export function applicableFields(values) {
   return FIELDS.filter(({ applies }) => !applies || applies(values));

@@ -6,8 +6,9 @@ import { html, nothing } from 'lit-html';
 import { path } from '../core/api.js';
 import { href } from '../core/router.js';
 import { can } from '../core/session.js';
+import { filters } from '../ui/form.js';
 import { code, count, counted, millis, prose, time, who } from '../ui/format.js';
-import { correctionLink, namespaceLink, searchLink, transactionLink } from '../ui/links.js';
+import { correctionLink, namespaceLink, numberingLink, searchLink, transactionLink } from '../ui/links.js';
 import { badge, card, empty, facts, loaded, notice } from '../ui/parts.js';
 import { eventsTable } from './audit.js';
 import { cancelButton } from './register/cancel.js';
@@ -34,7 +35,12 @@ export function searchPage(view) {
   /** @type {Resource<SearchResult>} */
   const result = view.load({ path: '/v1/search', query: { q, namespace } });
   const context = { reload: result.reload, closedThrough: closingDates(view) };
-  return { title: 'Search', content: () => loaded(result, (value) => results(value, context)) };
+  return {
+    title: 'Search',
+    content: () => html`
+      ${filters(view, [{ name: 'namespace', label: 'Only in namespace', placeholder: 'all' }])}
+      ${loaded(result, (value) => results(value, context))}`,
+  };
 }
 
 /**
@@ -132,7 +138,7 @@ function documentCard(found, namespace, document, { reload, closedThrough }) {
     html`${answer(found)}${facts({
       Namespace: namespaceLink(namespace),
       Ref: code(document.ref || found.reading?.ref),
-      Transaction: transactionLink(transaction),
+      Transaction: numberingLink(transaction),
       Series: document.series,
       'Document date': document.date ?? 'unknown',
       Recorded: time(document.bound_at),
@@ -143,7 +149,7 @@ function documentCard(found, namespace, document, { reload, closedThrough }) {
       Corrects: searchLink(document.corrects, document.corrects_namespace ?? namespace),
       'Corrected by': corrections?.length ? corrections : null,
     })}`,
-    html`${badge(document.state)}${registerButton(namespace, document)}${document.value == null ? nothing : creditNoteButton(namespace, document, reload)}${cancelButton(namespace, { ...document, transaction }, closedThrough(namespace), reload)}`,
+    html`${badge(document.state)}${registerButton(namespace, document, document.id)}${document.value == null ? nothing : creditNoteButton(namespace, document, reload)}${cancelButton(namespace, { ...document, transaction }, closedThrough(namespace), reload)}`,
   );
 }
 
@@ -165,7 +171,7 @@ function numberCard(found, namespace, number, reload) {
       ...(status === 'unrecorded' && readingFacts(found.reading ?? {})),
       ...(gap && {
         Reason: prose(gap.reason),
-        Transaction: transactionLink(gap.transaction),
+        Transaction: numberingLink(gap.transaction),
         Recorded: time(gap.time),
         By: who(gap.by),
       }),
@@ -177,17 +183,18 @@ function numberCard(found, namespace, number, reload) {
 /**
  * @param {string | null | undefined} namespace
  * @param {Partial<Pick<IssuedDocument, 'period' | 'series' | 'date'>>} place
+ * @param {string} [id] of the document to show
  */
-function registerButton(namespace, { period, series, date }) {
+function registerButton(namespace, { period, series, date }, id) {
   if (!namespace || !can('read', namespace)) return nothing;
-  const url = href(path`/documents/${namespace}`, { period, series, from: date, to: date });
+  const url = href(path`/documents/${namespace}`, { period, series, from: date, to: date, id });
   return html`<a class="button" href=${url}>Show in register</a>`;
 }
 
 /** @param {IdReading} reading */
 function readingFacts(reading) {
   return {
-    Transaction: transactionLink(reading.transaction?.id),
+    Transaction: numberingLink(reading.transaction?.id),
     By: who(reading.by),
     Period: reading.period,
     Series: reading.series,

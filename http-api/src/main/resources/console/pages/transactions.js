@@ -49,10 +49,11 @@ export function transactionsPage(view) {
           { name: 'state', label: 'State', options: STATES, value: state },
           { name: 'namespace', label: 'Namespace', placeholder: 'all' },
         ])}
+        ${page || list.value?.next_page_token ? html`<p class="muted">A list of several pages is not sorted by time. The audit log is.</p>` : nothing}
         ${loaded(list, (value) =>
           pagedTable({
             name: 'Transactions',
-            rows: value.transactions,
+            rows: page || value.next_page_token ? value.transactions : value.transactions.toSorted(newestFirst),
             next: value.next_page_token,
             whenEmpty: empty(
               state === 'any' ? 'No transactions' : `No ${state} transactions`,
@@ -73,6 +74,9 @@ export function transactionsPage(view) {
       </section>`,
   };
 }
+
+/** @type {(a: Transaction, b: Transaction) => number} */
+const newestFirst = (a, b) => Date.parse(b.opened_at) - Date.parse(a.opened_at);
 
 /** @param {Transaction} transaction */
 function reservations({ reserved }) {

@@ -4,6 +4,7 @@
 /** @import { Field, FormValues } from './form.js' */
 import { html, nothing, render } from 'lit-html';
 import { ApiError, call } from '../core/api.js';
+import { markRead } from '../core/warnings.js';
 import { field, onSubmit, valuesOf } from './form.js';
 import { failure, notice } from './parts.js';
 
@@ -57,6 +58,7 @@ export async function ask({ title, text, warnings = [], fields = [], confirm, de
   let response;
   /** @type {FormValues} */
   let entered = {};
+  const shownFields = () => (Array.isArray(fields) ? fields : fields(entered));
   await open(function draw(dialog, busy = false, /** @type {ApiError=} */ error = undefined) {
     /** @param {FormValues} values */
     async function submit(values) {
@@ -64,9 +66,10 @@ export async function ask({ title, text, warnings = [], fields = [], confirm, de
       try {
         response = Promise.resolve(request(values)).then((made) => call(made));
         await response;
+        markRead(warnings);
         dialog.close();
       } catch (thrown) {
-        if (dialog.open) draw(dialog, false, ApiError.of(thrown));
+        if (dialog.open) draw(dialog, false, withLabels(ApiError.of(thrown), shownFields()));
         else toast(ApiError.of(thrown).message);
       }
     }
@@ -81,7 +84,7 @@ export async function ask({ title, text, warnings = [], fields = [], confirm, de
           <h2 id="dialog-title">${title}</h2>
           ${text ? html`<p>${text}</p>` : nothing}
           ${warnings.map((warning) => notice('warning', 'Warning', warning))}
-          ${(Array.isArray(fields) ? fields : fields(entered)).map((each) => field(each, 'dialog'))}
+          ${shownFields().map((each) => field(each, 'dialog'))}
           ${failure(error)}
           <div class="actions">
             <button type="button" @click=${() => dialog.close()}>Back</button>
@@ -96,14 +99,36 @@ export async function ask({ title, text, warnings = [], fields = [], confirm, de
 }
 
 /**
+ * Calls invalid fields what the form calls them.
+ * @param {ApiError} error
+ * @param {Field[]} fields
+ */
+function withLabels(error, fields) {
+  const labels = error.fields.map((fault) => fields.find(({ name }) => name === fault.field)?.label);
+  if (error.code === 'request_invalid' && labels.length > 0 && labels.every(Boolean)) {
+    error.message = error.fields.map(({ detail }, index) => `“${labels[index]}” ${detail}.`).join(' ');
+  }
+  return error;
+}
+
+/**
+ * Shows a change's warnings beside its result, in place of the page's notice.
+ * @param {{ warnings?: string[] | null }} response
+ * @param {string} [title]
+ */
+export function warningsOf({ warnings }, title = 'Warning') {
+  markRead(warnings);
+  return warnings?.map((warning) => notice('warning', title, warning));
+}
+
+/**
  * Reports a final change. The API warns if another user had already made it.
  * @param {{ warnings?: string[] | null }} response
  * @param {string} message
  */
-export function reportEnding({ warnings }, message) {
-  if (!warnings) return toast(message);
-  const notices = warnings.map((warning) => notice('warning', 'Nothing was changed', warning));
-  inform('Someone else was first', notices);
+export function reportEnding(response, message) {
+  if (!response.warnings) return toast(message);
+  inform('Someone else was first', warningsOf(response, 'Nothing was changed'));
 }
 
 /**

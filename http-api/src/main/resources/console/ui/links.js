@@ -4,7 +4,7 @@
 import { html } from 'lit-html';
 import { path } from '../core/api.js';
 import { href } from '../core/router.js';
-import { can } from '../core/session.js';
+import { can, grantedPatterns } from '../core/session.js';
 import { code, NONE } from './format.js';
 
 /** @param {string | null | undefined} name */
@@ -16,6 +16,15 @@ export function namespaceLink(name) {
 /** @param {string | null | undefined} id */
 export function transactionLink(id) {
   return id ? html`<a href=${href(path`/transactions/${id}`)}>${code(id)}</a>` : NONE;
+}
+
+/**
+ * Links the transaction of a number. It may span other namespaces, which a key for only some can't read.
+ * @param {string | null | undefined} id
+ */
+export function numberingLink(id) {
+  const readsAll = grantedPatterns('read')?.includes('*') || grantedPatterns('issue')?.includes('*');
+  return readsAll ? transactionLink(id) : code(id || null);
 }
 
 /**

@@ -2,6 +2,7 @@
 
 /** @import { ListedDocument, SearchResult } from '#api' */
 /** @import { ApiRequest } from '../../core/api.js' */
+/** @import { Invoice } from './credit-note.js' */
 import { html, nothing } from 'lit-html';
 import { path } from '../../core/api.js';
 import { href, navigate } from '../../core/router.js';
@@ -15,7 +16,7 @@ const REASON = { name: 'reason', label: 'Reason', required: true, hint: 'Auditor
 
 /**
  * @param {string} namespace
- * @param {Pick<ListedDocument, 'id' | 'ref' | 'transaction' | 'state' | 'date'>} document
+ * @param {Pick<ListedDocument, 'id' | 'ref' | 'transaction' | 'state' | 'date'> & Invoice} document
  * @param {string | null | undefined} closedThrough the last day of the closed books
  * @param {() => void} reload
  */
@@ -28,7 +29,7 @@ export function cancelButton(namespace, document, closedThrough, reload) {
   async function cancel() {
     const cancelled = await ask({
       title: `Cancel document ${id}?`,
-      text: `${IF_SENT} ${STAYS}${others} You can't undo this.`,
+      text: `${creditAdvice(document)} ${STAYS}${others} You can't undo this.`,
       fields: [REASON],
       confirm: 'Cancel document',
       destructive: true,
@@ -38,6 +39,15 @@ export function cancelButton(namespace, document, closedThrough, reload) {
     reload();
   }
   return html`<button type="button" aria-label="Cancel ${id}" @click=${cancel}>Cancel</button>`;
+}
+
+/** @param {Invoice} document */
+function creditAdvice({ corrects, corrections }) {
+  if (corrects) return `It corrects ${corrects}, which is not cancelled with it.`;
+  const notes = corrections?.filter((each) => each.state !== 'cancelled').map((each) => each.id);
+  return notes?.length
+    ? `It is already corrected by ${notes.join(', ')}, which stays valid. Cancelling it too would reverse it twice.`
+    : IF_SENT;
 }
 
 /**

@@ -6,6 +6,7 @@
 import { html, nothing } from 'lit-html';
 import { ApiError, call, path } from '../../core/api.js';
 import { href, navigate } from '../../core/router.js';
+import { markRead } from '../../core/warnings.js';
 import { ask, toast } from '../../ui/dialog.js';
 import { field, onSubmit } from '../../ui/form.js';
 import { code, count } from '../../ui/format.js';
@@ -56,6 +57,7 @@ export function continuePage(view, name) {
       request: () => request({ ...attempt.values }),
     });
     if (!moved) return;
+    markRead(line.warnings);
     remindToContinue(name, false);
     navigate(href(path`/documents/${name}`, { period: moved.period, series: moved.series }));
     toast(nextNumber(moved));

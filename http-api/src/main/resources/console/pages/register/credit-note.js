@@ -5,7 +5,7 @@
 import { html, nothing } from 'lit-html';
 import { ApiError, call } from '../../core/api.js';
 import { can } from '../../core/session.js';
-import { ask, inform, toast } from '../../ui/dialog.js';
+import { ask, inform, toast, warningsOf } from '../../ui/dialog.js';
 import { copyable } from '../../ui/parts.js';
 import { CHOICES_MAX, isGapless } from './frame.js';
 
@@ -118,7 +118,8 @@ function fields(registers, ref, values) {
  * @param {Invoice} invoice
  * @param {Generated} note
  */
-function announce(invoice, { id, state }) {
+function announce(invoice, note) {
+  const { id, state } = note;
   const cancelled = state === 'cancelled';
   const [title, text] =
     cancelled || invoice.corrections?.some((each) => each.id === id)
@@ -127,5 +128,5 @@ function announce(invoice, { id, state }) {
           `That ref already has this ${cancelled ? 'cancelled ' : ''}credit note. For another one, use another ref.`,
         ]
       : ['Your credit note', `It corrects ${invoice.id}. Print this number on it.`];
-  return inform(title, html`<p>${text}</p>${copyable(id ?? '')}`);
+  return inform(title, html`${warningsOf(note)}<p>${text}</p>${copyable(id ?? '')}`);
 }

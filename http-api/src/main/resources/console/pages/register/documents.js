@@ -13,7 +13,7 @@ import { inform, toast } from '../../ui/dialog.js';
 import { foldedFilters } from '../../ui/form.js';
 import { code, NONE, prose, who } from '../../ui/format.js';
 import { icon } from '../../ui/icons.js';
-import { correctionLink, searchLink, transactionLink } from '../../ui/links.js';
+import { correctionLink, numberingLink, searchLink } from '../../ui/links.js';
 import { rowMenu } from '../../ui/menu.js';
 import { badge, card, empty, loaded } from '../../ui/parts.js';
 import { pagedTable, pager } from '../../ui/table.js';
@@ -59,7 +59,7 @@ export function documentsPage(view, name) {
  */
 function register(view, namespace) {
   const { name } = namespace;
-  const { state, page, order = 'newest' } = view.query;
+  const { id, state, page, order = 'newest' } = view.query;
   const scope = scopeOf(view, namespace);
   const documentsRequest = {
     path: path`/v1/namespaces/${name}/documents`,
@@ -70,7 +70,7 @@ function register(view, namespace) {
   /** @type {Resource<DocumentPage>} */
   const documents = view.load({
     ...documentsRequest,
-    query: { ...documentsRequest.query, page_token: page, limit: 50 },
+    query: id ? { id } : { ...documentsRequest.query, page_token: page, limit: 50 },
   });
   /** @type {Resource<Gaps> | undefined} */
   const gaps = namespace.kind === 'sequence' ? view.load(gapsRequest) : undefined;
@@ -90,7 +90,8 @@ function register(view, namespace) {
   const selection = scopeWords(scope);
   const drawGaps = gapReport(view, namespace, scope, reload, 0);
   const downloadGaps = downloadButton('gaps', gapsRequest, [name, 'gaps', ...selection]);
-  const drawFilters = foldedFilters(view, (values) => changedScope(scope, values));
+  const drawFilters = foldedFilters(view, (values) => ({ ...changedScope(scope, values), id: '' }));
+  const others = html`<p class="muted">Only ${code(id)} is shown. <a href=${here({ id: null })}>Show all that the filters select</a></p>`;
   return () => html`
     ${drawFilters([...choices.fields(scope), ...LIST_FILTERS])}
     ${documents.error ? nothing : choices.failure()}
@@ -105,7 +106,7 @@ function register(view, namespace) {
     }
     ${card(
       'Register',
-      loaded(documents, (value) => documentsTable(namespace, value, reload)),
+      html`${id ? others : nothing}${loaded(documents, (value) => documentsTable(namespace, value, reload))}`,
       html`${namespace.closed_through ? badge(`closed through ${namespace.closed_through}`) : nothing}${cancelByNumberButton(name)}${downloadButton('documents', documentsRequest, [name, ...selection, state])}${documents.value?.documents.length ? pager(documents.value.next_page_token, 'Pages, above the list') : nothing}`,
     )}`;
 }
@@ -119,7 +120,8 @@ function documentsTable({ name, kind, series_counter: hasSeries, closed_through:
   /** @type {Column<ListedDocument>} */
   const series = [
     'Series',
-    (row) => (row.series ? html`<a href=${here({ series: row.series, page: null })}>${row.series}</a>` : NONE),
+    (row) =>
+      row.series ? html`<a href=${here({ series: row.series, page: null, id: null })}>${row.series}</a>` : NONE,
   ];
   /** @param {ListedDocument} row */
   const actions = (row) =>
@@ -136,7 +138,7 @@ function documentsTable({ name, kind, series_counter: hasSeries, closed_through:
       ['Number', (row) => searchLink(row.id, name), 'lead'],
       [
         'Ref or transaction',
-        (row) => (row.transaction ? transactionLink(row.transaction) : code(row.ref || null)),
+        (row) => (row.transaction ? numberingLink(row.transaction) : code(row.ref || null)),
         'text',
       ],
       ...(hasSeries ? [series] : []),

@@ -7,7 +7,8 @@ import { html, nothing } from 'lit-html';
 import { path } from '../../core/api.js';
 import { href } from '../../core/router.js';
 import { can } from '../../core/session.js';
-import { empty, failure, loaded, tabs } from '../../ui/parts.js';
+import { empty, failure, tabs } from '../../ui/parts.js';
+import { loadedNamespace } from '../namespaces.js';
 import { retentionNotice } from '../retention.js';
 import { isUnprinted } from '../rule-fields.js';
 
@@ -71,7 +72,7 @@ export function registerTab(view, name, current, open) {
   return {
     title: `Documents of ${name}`,
     actions: () => html`<a class="button" href=${href(path`/namespaces/${name}`)}>Namespace</a>`,
-    content: () => loaded(content, (draw) => draw()),
+    content: () => loadedNamespace(name, content, (draw) => draw()),
   };
 }
 

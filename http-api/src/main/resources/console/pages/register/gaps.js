@@ -8,7 +8,7 @@ import { path } from '../../core/api.js';
 import { can } from '../../core/session.js';
 import { ask, toast } from '../../ui/dialog.js';
 import { code, count, counted, prose, time, who } from '../../ui/format.js';
-import { transactionLink } from '../../ui/links.js';
+import { numberingLink } from '../../ui/links.js';
 import { badge, notice } from '../../ui/parts.js';
 import { table } from '../../ui/table.js';
 import { ALL_PERIODS, isGapless } from './frame.js';
@@ -146,7 +146,7 @@ function gapsTable(namespace, gaps, reload) {
     [
       'Reason',
       (gap) =>
-        html`${prose(gap.reason)}${gap.transaction ? html`<small>${transactionLink(gap.transaction)}</small>` : nothing}`,
+        html`${prose(gap.reason)}${gap.transaction ? html`<small>${numberingLink(gap.transaction)}</small>` : nothing}`,
       'text',
     ],
     ['Recorded', (gap) => html`${time(gap.time)}${gap.by ? html`<small>by ${who(gap.by)}</small>` : nothing}`],

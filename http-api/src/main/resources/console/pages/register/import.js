@@ -5,6 +5,7 @@
 import { html, nothing } from 'lit-html';
 import { path } from '../../core/api.js';
 import { href } from '../../core/router.js';
+import { markRead } from '../../core/warnings.js';
 import { ask } from '../../ui/dialog.js';
 import { code, count, counted, longDate, NONE, prose } from '../../ui/format.js';
 import { badge, card, facts, figures, notice } from '../../ui/parts.js';
@@ -13,6 +14,7 @@ import { fileField, fileReport, orderCell, overwriteOffer } from './file-report.
 import { COLUMNS, LABELS } from './file-words.js';
 import { ALL_PERIODS, registerTab } from './frame.js';
 import { orderQuestion } from './order-question.js';
+import { remindToContinue } from './reminder.js';
 import { Upload } from './upload.js';
 
 const LINES_CONFIRMED_MAX = 5;
@@ -38,16 +40,17 @@ export function importPage(view, name) {
       <p>Record the documents of your previous system. Nothing changes until you have seen a preview and confirmed it.</p>
       ${fileField(upload)}
     </section>
-    ${fileReport(upload, (report) => (report.dry_run ? preview(upload, report, orders.isOpen()) : done(name, report)), orders.draw())}`,
+    ${fileReport(upload, (report) => (report.dry_run ? preview(name, upload, report, orders.isOpen()) : done(name, report)), orders.draw())}`,
   );
 }
 
 /**
+ * @param {string} name
  * @param {Upload<FileImportReport>} upload
  * @param {FileImportReport} report
  * @param {boolean} unanswered whether the question about orders is open
  */
-function preview(upload, report, unanswered) {
+function preview(name, upload, report, unanswered) {
   const update = html`
     The file has cancellations, refs, dates or reasons that the register lacks.
     <button type="button" class="link" @click=${() => upload.set({ name: 'update', value: 'true' })}>${LABELS.update}</button>`;
@@ -62,15 +65,16 @@ function preview(upload, report, unanswered) {
       ? badge('nothing to import')
       : html`
           ${unanswered ? html`<span class="muted">First say how your application requests numbers.</span>` : nothing}
-          <button type="button" class="primary" ?disabled=${unanswered} @click=${() => confirm(upload, report)}>Import…</button>`,
+          <button type="button" class="primary" ?disabled=${unanswered} @click=${() => confirm(name, upload, report)}>Import…</button>`,
   );
 }
 
 /**
+ * @param {string} name
  * @param {Upload<FileImportReport>} upload
  * @param {FileImportReport} report
  */
-async function confirm(upload, { imported, updated, cancelled, lines }) {
+async function confirm(name, upload, { imported, updated, cancelled, lines }) {
   const next = lines.filter((line) => line.from !== line.to).map((line) => line.next_id ?? 'none, as all are used');
   const more = next.length > LINES_CONFIRMED_MAX ? ', and so on as in the preview' : '';
   const moves =
@@ -91,7 +95,11 @@ async function confirm(upload, { imported, updated, cancelled, lines }) {
     destructive: true,
     request: () => ({ ...previewed, query: { ...previewed.query, dry_run: null } }),
   });
-  if (result && upload.file === previewed.file) upload.report = result;
+  if (result) remindToContinue(name, false);
+  if (result && upload.file === previewed.file) {
+    upload.report = result;
+    markRead(result.warnings);
+  }
   upload.view.redraw();
 }
 

@@ -9,6 +9,7 @@ import io.tidemark.core.command.Envelope;
 import io.tidemark.core.compensation.Compensation;
 import io.tidemark.core.transaction.TransactionCommand;
 import io.tidemark.http.RunningServer.Reply;
+import io.tidemark.http.json.ApiJson;
 import java.time.Duration;
 import java.util.List;
 import org.awaitility.Awaitility;
@@ -127,6 +128,32 @@ final class CompensationsTest extends SharedServer {
     Awaitility.await()
         .until(() -> server.post(pathOfFirst(page) + "/dismiss", "{}").status() == 200);
     assertEquals(0, ok(server.get(list)).path("compensations").size());
+  }
+
+  @Test
+  void theEventsOfAnOrderIncludeItsCompensations() throws Exception {
+    for (String id : List.of("t1", "t2")) {
+      ok(
+          server.put(
+              "/v1/transactions/" + id,
+              "{\"ref\":\"order-%s\",\"compensations\":[{\"url\":\"%s\"}]}".formatted(id, url)));
+      ok(server.post("/v1/transactions/" + id + "/void", ""));
+      ok(
+          server.post(
+              pathOfFirst(ok(server.get("/v1/compensations?transaction=" + id))) + "/dismiss",
+              "{}"));
+    }
+
+    for (String order : List.of("t1", "order-t1")) {
+      assertEquals(
+          List.of("transaction.opened", "transaction.voided", "compensation.dismissed"),
+          server
+              .get("/v1/events?object=" + order)
+              .body()
+              .lines()
+              .map(line -> ApiJson.MAPPER.readTree(line).path("action").asString())
+              .toList());
+    }
   }
 
   @Test

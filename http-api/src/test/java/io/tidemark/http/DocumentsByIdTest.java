@@ -124,4 +124,19 @@ final class DocumentsByIdTest extends RegisterServer {
     } while (!token.isEmpty());
     return ids;
   }
+
+  @Test
+  void theListFindsOneDocumentByItsId() throws Exception {
+    gapless("listed", "L-{seq:3}");
+    ok(open("three", "{'namespace':'listed','count':3}"));
+    ok(commit("three"));
+    String list = "/v1/namespaces/listed/documents?id=";
+
+    assertEquals(
+        List.of("L-002 three"),
+        each(ok(server.get(list + "L-002")).path("documents"), "id transaction"));
+    assertEquals(0, ok(server.get(list + "L-004")).path("documents").size());
+    assertEquals(2, server.get(list + "L-002", "Accept", "text/csv").body().lines().count());
+    assertProblem(server.get(list + "L-002&state=issued"), 422, "request_invalid");
+  }
 }

@@ -738,4 +738,13 @@ final class NamespacesTest extends SharedServer {
         List.of("orders"),
         server.get("/v1/namespaces?search=rde").json().findValuesAsString("name"));
   }
+
+  @Test
+  void aLayoutKeepsTheNameOfItsPresetWithAnotherEpoch() throws Exception {
+    ok(
+        server.put(
+            ORDERS,
+            "{\"kind\":\"snowflake\",\"layout\":{\"preset\":\"sonyflake\",\"epoch\":\"2022-01-01T00:00:00Z\"}}"));
+    assertEquals("sonyflake", ok(server.get(ORDERS)).at("/layout/preset").asString());
+    }
 }

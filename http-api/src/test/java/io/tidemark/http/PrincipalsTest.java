@@ -8,10 +8,13 @@ import io.tidemark.access.Grants;
 import io.tidemark.access.Permission;
 import io.tidemark.access.Role;
 import io.tidemark.core.value.TenantId;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
 
 final class PrincipalsTest extends SharedServer {
 
@@ -72,5 +75,23 @@ final class PrincipalsTest extends SharedServer {
 
     assertEquals(200, server.get(most).status());
     assertEquals(422, server.get(most + "principal=a").status());
+  }
+
+  @Test
+  void aKeyIsFoundAsEventsNameItAndCanExpireInYears() throws Exception {
+    String[] root = {"X-API-Key", createRootKey()};
+    JsonNode key =
+        ok(
+            server.post(
+                "/v1/keys", "{\"grants\":[{\"role\":\"reader\"}],\"expires_in\":\"1y\"}", root));
+    assertEquals(
+        366,
+        Duration.between(
+                Instant.parse(key.path("created_at").asString()),
+                Instant.parse(key.path("expires_at").asString()))
+            .toDays());
+
+    String id = key.path("id").asString();
+    assertEquals(id, ok(server.get("/v1/keys?search=key:" + id, root)).at("/keys/0/id").asString());
   }
 }

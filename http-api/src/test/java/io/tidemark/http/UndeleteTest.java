@@ -91,11 +91,30 @@ final class UndeleteTest extends RegisterServer {
     deleteAfterTwoInvoices();
 
     JsonNode preview =
-        ok(server.post(A + "/preview", json("{'kind':'sequence','template':'A-{seq:3}'}")));
+        ok(
+            server.post(
+                A + "/preview",
+                json("{'kind':'sequence','mode':'gapless','template':'A-{seq:3}'}")));
 
     assertEquals("A-003", preview.at("/examples/0").asString());
     assertTrue(preview.at("/warnings/0").asString().endsWith("namespace undelete a"));
     assertProblem(server.post(A + "/preview", ""), 404, "namespace_not_found");
+  }
+
+  @Test
+  void aPreviewRefusesWhatCouldNotBeCreatedAndWarnsOfWhatCouldNotBeSaved() throws Exception {
+    String future = json("{'kind':'snowflake','layout':{'epoch':'2999-01-01T00:00:00Z'}}");
+    assertProblem(server.post(A + "/preview", future), 422, "rule_invalid");
+
+    deleteAfterTwoInvoices();
+    String other = json("{'kind':'uuid4'}");
+    Reply refused = server.post(A + "/preview", other);
+    assertProblem(refused, 409, "rule_frozen");
+    assertTrue(refused.body().contains(ADVICE), refused.body());
+
+    ok(server.post(A + "/undelete", ""));
+    String warning = ok(server.post(A + "/preview", other)).at("/warnings/0").asString();
+    assertTrue(warning.startsWith("this rule can't be saved: kind"), warning);
   }
 
   @Test

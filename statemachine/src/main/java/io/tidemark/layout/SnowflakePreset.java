@@ -36,12 +36,12 @@ public enum SnowflakePreset {
     return this == BAIDU;
   }
 
-  /** Returns whether the layout matches this preset. */
+  /** Returns whether the layout is this preset. Only its epoch tells Twitter's from the default. */
   public boolean isNameOf(SnowflakeLayout layout) {
     // Only the epoch 0 is valid for every tick length.
-    return needsEpoch()
-        ? layout.withEpoch(0).equals(layout().withEpoch(0))
-        : layout.equals(layout());
+    return this == TWITTER
+        ? layout.equals(layout())
+        : layout.withEpoch(0).equals(layout().withEpoch(0));
   }
 
   /** Returns the preset's layout with its original epoch. */

@@ -13,4 +13,7 @@ public @interface DurationString {
 
   /** Words that may stand in place of a duration. */
   String[] or() default {};
+
+  /** Whether it may be in years, such as {@code 1y}. */
+  boolean years() default false;
 }

@@ -164,10 +164,13 @@ public final class RecordBinder {
         }
       }
       DurationString duration = accessor.getAnnotation(DurationString.class);
-      if (duration != null
-          && !List.of(duration.or()).contains(value.toString())
-          && DurationText.parse(value.toString()).isEmpty()) {
-        return DurationText.FAULT;
+      if (duration != null && !List.of(duration.or()).contains(value.toString())) {
+        if (duration.years() && DurationText.parseWithYears(value.toString()).isEmpty()) {
+          return DurationText.FAULT_WITH_YEARS;
+        }
+        if (!duration.years() && DurationText.parse(value.toString()).isEmpty()) {
+          return DurationText.FAULT;
+        }
       }
       if (accessor.isAnnotationPresent(NotJustSpaces.class)
           && INVISIBLE.matcher(value.toString()).matches()) {

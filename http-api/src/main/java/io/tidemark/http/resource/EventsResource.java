@@ -93,8 +93,8 @@ final class EventsResource {
    * @param before with {@code order=newest}: the {@code Last-Event-ID} of the previous page
    * @param action only this action, or those of a group such as {@code transaction}. The group
    *     {@code document} includes cancelled transactions that have numbers
-   * @param object only events about this object, such as a namespace, a document's ID or ref, or a
-   *     key's name
+   * @param object only events about this object, such as a namespace, a document's or a
+   *     transaction's ID or ref, or a key's name
    * @param principal only events caused by this principal, or by the keys of this name
    * @param requestId only events caused by this request
    * @param from the earliest time or UTC day, inclusive

@@ -41,6 +41,7 @@ public final class NamespaceReadService {
   private final JobThread scans;
   private final SequenceForecast outlook;
   private final NamespaceWatch watch;
+  private final InstantSource wall;
 
   public NamespaceReadService(
       ClusterState state,
@@ -52,6 +53,7 @@ public final class NamespaceReadService {
     this.scans = scans;
     this.outlook = new SequenceForecast(printing, wall);
     this.watch = watch;
+    this.wall = wall;
   }
 
   /** Returns a namespace that is not deleted. */
@@ -183,25 +185,26 @@ public final class NamespaceReadService {
   }
 
   /**
-   * Lists the namespaces that are low on IDs or have a forecast, nearest end first. The choice can
-   * be some seconds old, and omits far ends if there are hundreds.
+   * Lists the namespaces whose end is in sight, the nearest first. The choice can be some seconds
+   * old, and omits far ends if there are hundreds.
    */
   public Page listEnding(
       RequestContext context, int limit, Consistency consistency, String search) {
     consistency.ensure(state, context);
     String part = search.toLowerCase(Locale.ROOT);
+    int size = Math.clamp(limit, 1, PAGE_MAX);
+    Comparator<Outlook> order = Outlook.endingFirst(wall.instant());
+    // The watch doesn't measure every line, so more are measured here than are returned.
     List<NamespaceName> names =
         watch.all().stream()
             .filter(each -> each.key().tenant().equals(context.tenant()))
-            .filter(each -> each.outlooks().stream().anyMatch(Outlook::isInSight))
+            .filter(each -> each.outlooks().stream().anyMatch(Outlook::isWorthWatching))
             .filter(each -> each.key().name().value().contains(part))
             .filter(each -> context.caller().may(Permission.READ, each.key().name()))
             .sorted(
-                Comparator.comparing(
-                        (WatchedNamespace each) -> each.outlooks().getFirst(),
-                        Outlook.NEAREST_FIRST)
+                Comparator.comparing((WatchedNamespace each) -> each.outlooks().getFirst(), order)
                     .thenComparing(WatchedNamespace::key))
-            .limit(Math.clamp(limit, 1, PAGE_MAX))
+            .limit(size + NamespaceWatch.HEALTHY_KEPT)
             .map(each -> each.key().name())
             .toList();
     return state.readLocal(view -> {
@@ -210,7 +213,13 @@ public final class NamespaceReadService {
               .flatMap(
                   name -> Stream.ofNullable(StoredNamespaces.find(view, context.tenant(), name)))
               .toList();
-      return new Page(outlook.listed(view, found, watch::notableSeries), Optional.empty());
+      List<Listed> ending =
+          outlook.listed(view, found, watch::notableSeries).stream()
+              .filter(each -> each.nearestEnd().filter(Outlook::isInSight).isPresent())
+              .sorted(Comparator.comparing(each -> each.nearestEnd().orElseThrow(), order))
+              .limit(size)
+              .toList();
+      return new Page(ending, Optional.empty());
     });
   }
 

@@ -114,6 +114,15 @@ public final class NamespaceService {
         });
   }
 
+  /** Throws what the cluster would respond to a complete rule, whoever puts it. Changes nothing. */
+  public void check(RequestContext context, NamespaceName name, NamespaceRule rule) {
+    var command =
+        new NamespaceCommand.PutNamespace(
+            name, ClosingCheck.inZone(rule), new Precondition.None(), false, false);
+    var _ =
+        state.gated(() -> commands.dryRun(context, command, NamespaceOutcome.NamespacePut.class));
+  }
+
   private Change execute(
       RequestContext context,
       NamespaceCommand.PutNamespace command,

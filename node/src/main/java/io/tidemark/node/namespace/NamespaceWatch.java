@@ -293,8 +293,7 @@ public final class NamespaceWatch {
     if (!found.risks().isEmpty() || (Lines.areBySeries(namespace) && !found.outlooks().isEmpty())) {
       watched.put(key, found);
       droppable.remove(key);
-    } else if (found.outlooks().stream()
-        .anyMatch(each -> each.isInSight() || each.leftShare() < 1)) {
+    } else if (found.outlooks().stream().anyMatch(Outlook::isWorthWatching)) {
       watched.put(key, found);
       droppable.add(key);
       if (droppable.size() > 4 * HEALTHY_KEPT) {

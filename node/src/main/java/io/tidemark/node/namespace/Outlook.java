@@ -24,6 +24,9 @@ public record Outlook(Supply supply, Optional<Instant> end, Optional<Line> line)
   private static final Duration SEQUENCE_NOTICE = Duration.ofDays(7);
   private static final Duration LAYOUT_NOTICE = Duration.ofDays(365);
 
+  /** A line without a measured rate is assumed to take one value a day, for at most this long. */
+  private static final long ASSUMED_DAYS_MAX = 36_500;
+
   static final Comparator<Outlook> SOONEST_FIRST =
       Comparator.comparing(outlook -> outlook.end().orElse(Instant.MAX));
   static final Comparator<Outlook> FULLEST_FIRST = Comparator.comparingDouble(Outlook::leftShare);
@@ -64,7 +67,7 @@ public record Outlook(Supply supply, Optional<Instant> end, Optional<Line> line)
       return new Outlook(Supply.NONE, Optional.empty(), Optional.of(line));
     }
     boolean soon = status.exhausted().filter(now.plus(SEQUENCE_NOTICE)::isAfter).isPresent();
-    boolean low = status.leftShare() < (soon ? FORECAST_SHARE : FEW_SHARE);
+    boolean low = status.leftShare() <= FEW_SHARE || (soon && status.leftShare() < FORECAST_SHARE);
     return new Outlook(low ? Supply.LOW : Supply.ENOUGH, status.exhausted(), Optional.of(line));
   }
 
@@ -78,8 +81,29 @@ public record Outlook(Supply supply, Optional<Instant> end, Optional<Line> line)
     return line.map(each -> each.status().leftShare()).orElse(1.0);
   }
 
-  /** Returns whether it is low or has a date. */
+  /** Returns whether it is low, has a date, or has few enough values left to assume one. */
   boolean isInSight() {
-    return supply != Supply.ENOUGH || end.isPresent();
+    return supply != Supply.ENOUGH || end.isPresent() || assumedDays().isPresent();
+  }
+
+  /** Returns whether its end is in sight, or a measurement could bring it into sight. */
+  boolean isWorthWatching() {
+    return isInSight() || leftShare() < 1;
+  }
+
+  /** Orders namespaces by their ends, also those whose rate is unknown. */
+  static Comparator<Outlook> endingFirst(Instant now) {
+    return Comparator.comparing(Outlook::supply)
+        .thenComparing(outlook ->
+            outlook.end().or(() -> outlook.assumedDays().map(now::plus)).orElse(Instant.MAX))
+        .thenComparing(FULLEST_FIRST);
+  }
+
+  /** Empty for a line that is unused, or that has enough values and starts again. */
+  private Optional<Duration> assumedDays() {
+    return line.map(Line::status)
+        .filter(status -> status.leftShare() < 1 && status.left() <= ASSUMED_DAYS_MAX)
+        .filter(status -> supply != Supply.ENOUGH || status.period().isEmpty())
+        .map(status -> Duration.ofDays(status.left()));
   }
 }

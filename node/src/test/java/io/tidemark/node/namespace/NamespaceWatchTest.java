@@ -275,6 +275,35 @@ final class NamespaceWatchTest {
   }
 
   @Test
+  void aSequenceWithoutARateIsListedByWhatItHasLeft() {
+    node.put("a-layout", NamespaceRule.of(Kind.SNOWFLAKE));
+    skip(node.put("b-long", counter(1, 1_000_000)), "", 2);
+    skip(node.put("c-half", counter(1, 100)), "", 51);
+    skip(node.put("d-ten-left", counter(1, 100)), "", 91);
+    skip(node.put("e-one-left", counter(1, 10)), "", 10);
+
+    assertEquals(List.of("d-ten-left FEW_VALUES", "e-one-left FEW_VALUES"), risks());
+    assertEquals(List.of("e-one-left", "d-ten-left", "c-half", "a-layout"), ending(10));
+    assertEquals(List.of("e-one-left"), ending(1));
+  }
+
+  @Test
+  void aFreshSeriesIsListedByItsForecast() {
+    node.put("a-layout", NamespaceRule.of(Kind.SNOWFLAKE));
+    issue(node.put("branches", invoices("{series}-{seq:8}", Reset.NONE)), "OSL", 20);
+
+    assertEquals(List.of(), risks());
+    assertEquals(List.of("branches", "a-layout"), ending(10));
+  }
+
+  private List<String> ending(int limit) {
+    return new NamespaceReadService(node.state, scans, node.clock, node.context.printing(), watch)
+        .listEnding(RequestContext.ofNode(), limit, Consistency.LOCAL, "").namespaces().stream()
+            .map(each -> each.namespace().name().value())
+            .toList();
+  }
+
+  @Test
   void theListOfEndingNamespacesBeginsWithTheNearest() {
     node.put("a-plenty", counter(1, 100));
     skip(node.put("b-few", counter(1, 100)), "", 95);

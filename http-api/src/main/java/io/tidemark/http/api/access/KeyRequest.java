@@ -6,8 +6,10 @@ import io.tidemark.http.json.DurationString;
 import io.tidemark.http.json.FieldErrors;
 import io.tidemark.http.json.NotJustSpaces;
 import io.tidemark.node.config.Network;
+import io.tidemark.node.service.request.DurationText;
 import jakarta.validation.constraints.NotNull;
 import jakarta.validation.constraints.Size;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -21,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * @param grants the roles granted, and their namespaces
  * @param networks networks from which the key is valid, such as 10.1.0.0/16
  * @param limits the key's rate limit
- * @param expiresIn the key's lifetime, such as 90d
+ * @param expiresIn the key's lifetime, such as 90d or 1y
  */
 public record KeyRequest(
     @Nullable String tenant,
@@ -29,7 +31,7 @@ public record KeyRequest(
     @NotNull(message = GRANTS_REQUIRED) @Size(max = Grants.COUNT_MAX) List<RoleGrant> grants,
     @Size(max = ApiKeyRecord.NETWORKS_MAX) @Nullable List<String> networks,
     @Nullable KeyLimits limits,
-    @DurationString @Nullable String expiresIn)
+    @DurationString(years = true) @Nullable String expiresIn)
     implements GrantingRequest {
 
   @Override
@@ -47,6 +49,12 @@ public record KeyRequest(
     return networks == null
         ? List.of()
         : networks.stream().map(text -> Network.parse(text).orElseThrow().toString()).toList();
+  }
+
+  /** Returns the lifetime of a valid request; empty for none. */
+  public Optional<Duration> toLifetime() {
+    return Optional.ofNullable(expiresIn)
+        .map(text -> Duration.ofMillis(DurationText.parseWithYears(text).orElseThrow()));
   }
 
   /** Returns the rate limit; 0 for none. */

@@ -86,7 +86,9 @@ final class ApiKeysResource {
   }
 
   private static boolean matches(ApiKeyRecord key, String text) {
-    return key.id().value().contains(text)
+    return key.id()
+            .value()
+            .contains(text.startsWith("key:") ? text.substring("key:".length()) : text)
         || key.terms().description().toLowerCase(Locale.ROOT).contains(text);
   }
 
@@ -111,7 +113,7 @@ final class ApiKeysResource {
                 body.toGrants(),
                 body.toNetworks(),
                 body.toIdsPerSecond(),
-                DurationText.duration(body.expiresIn()),
+                body.toLifetime(),
                 idempotencyKey(exchange));
     Key key = Key.withSecret(issued, access().missingNamespaces(issued.record()));
     return marked(HttpResponse.created(key), issued);

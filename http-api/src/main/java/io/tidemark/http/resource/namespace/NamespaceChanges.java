@@ -56,14 +56,36 @@ final class NamespaceChanges {
       return node.put(
           exchange.context(), name, body.rule(), precondition, body.neverIssued(), options);
     } catch (ProblemException e) {
-      if (!e.isRefusal(Problem.Code.RULE_FROZEN)) {
-        throw e;
-      }
-      throw reads
-          .findDeleted(exchange.context(), name)
-          .map(deleted -> withFormerValues(e.problem(), deleted.namespace()))
-          .orElse(e);
+      throw explained(exchange, name, e);
     }
+  }
+
+  /**
+   * Refuses the preview of a rule with which the namespace couldn't be created. Any rule may be
+   * tried out under the name of an existing namespace, so its refusal is only a warning.
+   */
+  Optional<String> previewWarning(Exchange exchange, NamespaceName name, NamespaceBody body) {
+    try {
+      node.check(exchange.context(), name, body.rule());
+    } catch (ProblemException e) {
+      // Other refusals, such as a quota's, say nothing about the rule.
+      if (e.isRefusal(Problem.Code.RULE_FROZEN) || e.isRefusal(Problem.Code.RULE_INVALID)) {
+        if (stored(exchange, name).isEmpty()) {
+          throw explained(exchange, name, e);
+        }
+        return Optional.of("this rule can't be saved: " + e.problem().detail());
+      }
+    }
+    return Optional.empty();
+  }
+
+  private ProblemException explained(Exchange exchange, NamespaceName name, ProblemException e) {
+    return e.isRefusal(Problem.Code.RULE_FROZEN)
+        ? reads
+            .findDeleted(exchange.context(), name)
+            .map(deleted -> withFormerValues(e.problem(), deleted.namespace()))
+            .orElse(e)
+        : e;
   }
 
   private static ProblemException withFormerValues(Problem frozen, NamespaceRecord tombstone) {

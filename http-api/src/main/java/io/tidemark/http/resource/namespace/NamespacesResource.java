@@ -56,6 +56,8 @@ import io.tidemark.node.service.request.Problem.Code;
 import io.tidemark.node.service.request.ProblemException;
 import jakarta.validation.constraints.Max;
 import jakarta.validation.constraints.Min;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -85,8 +87,7 @@ final class NamespacesResource {
    * @param consistency the read consistency; {@code local} reads this node's applied state
    * @param search list only the namespaces whose name contains this text, ignoring case
    * @param deleted whether to list the deleted namespaces instead, with their last rules
-   * @param ending list only those that are low on IDs or have a forecast, nearest end first, on a
-   *     single page
+   * @param ending list only those whose end is in sight, the nearest first, on a single page
    */
   @Get
   @Cost(Cost.Size.LARGE)
@@ -324,6 +325,7 @@ final class NamespacesResource {
   @RequestBody(content = @Content(schema = @Schema(implementation = RuleRequest.class)))
   @Errors({
     Code.NAMESPACE_NOT_FOUND,
+    Code.RULE_FROZEN,
     Code.RULE_INVALID,
     Code.SERIES_INVALID,
     Code.TRANSACTIONS_OPEN,
@@ -355,7 +357,11 @@ final class NamespacesResource {
                 neverIssued,
                 chosenSeries,
                 chosenDate);
-    return new Preview(name, preview.period().orElse(null), preview.examples(), preview.warnings());
+    List<String> warnings = new ArrayList<>(preview.warnings());
+    parsed
+        .flatMap(rule -> changes().previewWarning(exchange, namespace, rule))
+        .ifPresent(warnings::addFirst);
+    return new Preview(name, preview.period().orElse(null), preview.examples(), warnings);
   }
 
   private NamespaceBody previewed(Exchange exchange, NamespaceName name, JsonFields fields) {

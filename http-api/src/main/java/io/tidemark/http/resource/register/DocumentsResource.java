@@ -39,7 +39,9 @@ import jakarta.validation.constraints.Min;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.BiFunction;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** {@code /v1/namespaces/{name}/documents}: the register of a namespace. */
@@ -58,6 +60,7 @@ final class DocumentsResource {
   /**
    * List documents in the order of issue. CSV is streamed, and contains all pages.
    *
+   * @param id only the document with this ID; excludes the other filters
    * @param period only documents of this period, such as {@code 2026-12}
    * @param series only documents of this series
    * @param state only documents in this state
@@ -85,6 +88,7 @@ final class DocumentsResource {
   HttpResponse<?> listDocuments(
       Exchange exchange,
       @PathVariable String name,
+      @QueryValue @Nullable String id,
       @QueryValue @Nullable String period,
       @QueryValue @Nullable String series,
       @QueryValue
@@ -118,20 +122,29 @@ final class DocumentsResource {
             Requests.day("to", to),
             isNewestFirst(order));
     Filters.requireOrdered(filter.from(), filter.to());
+    String only = Filters.given(id);
+    if (only != null
+        && Stream.of(period, series, state, from, to, pageToken)
+            .anyMatch(each -> Filters.given(each) != null)) {
+      throw HttpProblems.invalid("id", "can't be combined with other filters or a page token");
+    }
     DocumentService documents = services.open().documents();
+    BiFunction<Integer, Optional<String>, DocumentService.Page> list =
+        (size, token) ->
+            only == null
+                ? documents.list(exchange.context(), namespace, filter, size, token)
+                : documents.listById(exchange.context(), namespace, only);
     if (mediaType.equals(ResponseFactory.JSON)) {
       CsvRequests.rejectFormat(exchange);
       Optional<String> token = Optional.ofNullable(Filters.given(pageToken));
-      DocumentService.Page page =
-          documents.list(exchange.context(), namespace, filter, limit, token);
+      DocumentService.Page page = list.apply(limit, token);
       return responses.json(exchange, HttpResponse.ok(DocumentPage.of(page)));
     }
     CsvFormat format = CsvRequests.format(exchange, "documents", excel, separator);
     CsvTable<ListedDocument> table =
         CsvTable.documents(format, CsvRequests.who(services, exchange, names));
     Function<Optional<String>, DocumentService.Page> pages =
-        token ->
-            documents.list(exchange.context(), namespace, filter, DocumentService.PAGE_MAX, token);
+        token -> list.apply(DocumentService.PAGE_MAX, token);
     // The first page is read now, while an error can still be returned as one.
     DocumentService.Page first = pages.apply(Optional.empty());
     // Each page queues like a new request, so that long exports can't starve their tenant's lists.

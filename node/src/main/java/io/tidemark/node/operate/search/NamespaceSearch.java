@@ -16,6 +16,7 @@ import io.tidemark.core.value.NamespaceName;
 import io.tidemark.core.value.PeriodLabel;
 import io.tidemark.core.value.RequestHash;
 import io.tidemark.layout.CopiedText;
+import io.tidemark.layout.SnowflakeLayout;
 import io.tidemark.layout.UuidRendering;
 import io.tidemark.node.namespace.decode.Reading;
 import io.tidemark.node.namespace.decode.Reading.Owner;
@@ -23,7 +24,9 @@ import io.tidemark.node.operate.search.NumberStatus.Place;
 import io.tidemark.node.operate.search.SearchService.Match;
 import io.tidemark.node.register.document.DocumentService;
 import io.tidemark.node.service.request.Caller;
+import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -220,7 +223,7 @@ final class NamespaceSearch {
       Reading.Timestamp timestamp = (Reading.Timestamp) reading.meant();
       ranking.add(
           Rank.SNOWFLAKE,
-          timestamp.time().toEpochMilli(),
+          weight(Existence.CERTAIN, timestamp.time()),
           new Match.OfId(timestamp.namespace().orElse(null), reading, isAmbiguous));
     }
     for (Reading reading : best) {
@@ -230,9 +233,34 @@ final class NamespaceSearch {
       Rank ofClaimed = isShort ? Rank.SHORT_SNOWFLAKE : Rank.SNOWFLAKE;
       ranking.add(
           snowflake.isClaimed() ? ofClaimed : Rank.FORM,
-          snowflake.time().toEpochMilli(),
+          weight(existence(snowflake), snowflake.time()),
           new Match.OfId(snowflake.namespace().orElse(null), reading, isAmbiguous));
     }
+  }
+
+  /** Whether a namespace existed at the time that its layout reads in an ID. */
+  private enum Existence {
+    UNLIKELY,
+    UNKNOWN,
+    CERTAIN
+  }
+
+  /** Only the last change of a namespace has a time. An ID's is rounded down to its tick. */
+  private Existence existence(Reading.Snowflake id) {
+    long millis = id.time().toEpochMilli() + SnowflakeLayout.TIME_UNIT_MILLIS_MAX;
+    return id.namespaces().stream()
+        .map(name -> Objects.requireNonNull(scope.namespace(name)))
+        .map(each ->
+            each.changedMillis() <= millis
+                ? Existence.CERTAIN
+                : each.isUnchanged(view) ? Existence.UNLIKELY : Existence.UNKNOWN)
+        .max(Comparator.naturalOrder())
+        .orElse(Existence.UNKNOWN);
+  }
+
+  /** Among readings that are equally likely, the latest comes first. */
+  private static long weight(Existence existence, Instant time) {
+    return existence.compareTo(Existence.UNKNOWN) * (Long.MAX_VALUE / 2) + time.toEpochMilli();
   }
 
   private static Reading.Snowflake snowflake(Reading reading) {

@@ -65,22 +65,28 @@ public final class CompensationService {
 
   /** Schedules an immediate call of a compensation that is dead or backing off after a failure. */
   public CompensationStatus retry(RequestContext context, String id) {
+    // The core accepts this, because its command may be the repetition of one that led to success.
+    if (find(context, id, Permission.MANAGE).phase() == Phase.DONE) {
+      throw ProblemException.refused(
+          Problem.Code.COMPENSATION_CONFLICT,
+          "compensation %s has already succeeded, and is not called again".formatted(id));
+    }
     return manage(context, id, key -> new CompensationCommand.Retry(key.saga(), key.step()));
   }
 
   /** Marks a compensation as unnecessary or as performed manually. */
   public CompensationStatus dismiss(RequestContext context, String id, String reason) {
+    var _ = find(context, id, Permission.MANAGE);
     return manage(
         context, id, key -> new CompensationCommand.Dismiss(key.saga(), key.step(), reason));
   }
 
   /**
-   * Proposes a command only for a compensation that exists. Its id names one attempt of one
+   * Proposes a command for a compensation that was found. Its id names one attempt of one
    * transaction, so its scope can't change before the command is applied.
    */
   private CompensationStatus manage(
       RequestContext context, String id, Function<CompensationKey, CompensationCommand> command) {
-    var _ = find(context, id, Permission.MANAGE);
     return decided(
         context, command.apply(CompensationKey.parse(context.tenant(), id).orElseThrow()));
   }

@@ -84,6 +84,22 @@ public final class DocumentService {
         (view, namespace) -> list(view, namespace, context.caller(), filter, limit, start.get()));
   }
 
+  /** Returns a page with the document of a typed ID, or an empty one. */
+  public Page listById(RequestContext context, NamespaceName name, String typed) {
+    return read(
+        context,
+        name,
+        (view, namespace) ->
+            new Page(
+                new IdLookup(view, namespace, printing)
+                    .findTyped(typed).stream()
+                        .map(found ->
+                            new DocumentPrinting(view, namespace, printing, context.caller())
+                                .at(found.entry(), found.index()))
+                        .toList(),
+                Optional.empty()));
+  }
+
   /** Cancels the document of a ref. Repeating the request changes nothing. */
   public Document cancel(RequestContext context, NamespaceName name, String ref, String reason) {
     NamespaceRecord namespace =

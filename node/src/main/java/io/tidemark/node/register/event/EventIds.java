@@ -14,6 +14,8 @@ import io.tidemark.core.namespace.NamespaceRecord;
 import io.tidemark.core.register.Document;
 import io.tidemark.core.register.Register;
 import io.tidemark.core.state.View;
+import io.tidemark.core.transaction.TransactionKey;
+import io.tidemark.core.transaction.TransactionRecord;
 import io.tidemark.core.value.IdRange;
 import io.tidemark.core.value.NamespaceName;
 import io.tidemark.core.value.PeriodLabel;
@@ -121,8 +123,15 @@ final class EventIds {
     return new EventService.Event(stored.id(), open + "," + field);
   }
 
-  /** Returns whether an event of the caller's tenant is about an ID, or the document of a ref. */
+  /** Returns whether an event of the caller's tenant is about an ID, a ref or a transaction. */
   boolean isAbout(EventRecord event, String text) {
+    if (value(event, "action").startsWith("compensation.")) {
+      String transaction = value(event, "transaction");
+      return transaction.equals(text) || hasRef(transaction, text);
+    }
+    if (isOfTransaction(event) && hasRef(value(event, "object"), text)) {
+      return true;
+    }
     for (Span span : spans(event)) {
       if (documents(span.namespace(), text).stream().anyMatch(found -> has(event, span, found))) {
         return true;
@@ -136,6 +145,17 @@ final class EventIds {
       }
     }
     return false;
+  }
+
+  private boolean hasRef(String transaction, String ref) {
+    TransactionRecord row =
+        TransactionKey.isId(transaction)
+            ? view.table(TransactionRecord.TABLE)
+                .get(new TransactionKey(caller.tenant(), transaction))
+            : null;
+    return row != null
+        && row.opening().ref().equals(ref)
+        && caller.mayReach(row.scope(), Permission.READ);
   }
 
   private List<IdLookup.Found> documents(NamespaceRecord namespace, String text) {

@@ -15,6 +15,10 @@ public final class DurationText {
   public static final String FAULT =
       "must be a positive whole number and a unit (s, m, h or d), such as \"15m\"";
 
+  /** The error message where years are accepted. */
+  public static final String FAULT_WITH_YEARS =
+      "must be a positive whole number and a unit (s, m, h, d or y), such as \"90d\"";
+
   private static final Pattern FORM = Pattern.compile("([1-9][0-9]{0,8})([smhd])");
   private static final Pattern YEARS = Pattern.compile("([1-9][0-9]{0,5})y");
   private static final String UNITS = "dhms";

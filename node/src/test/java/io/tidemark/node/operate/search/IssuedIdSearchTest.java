@@ -232,6 +232,25 @@ final class IssuedIdSearchTest {
   }
 
   @Test
+  void theNamespaceThatExistedAtTheTimeComesFirst() {
+    SnowflakeRule rule = SnowflakeRule.of(SnowflakeLayout.DEFAULT);
+    long epochMillis = START_MILLIS - 400 * DAY_MILLIS;
+    Cluster cluster = withSnowflakes(rule.since(epochMillis));
+    String id = cluster.issue(0, "flakes").id();
+    cluster.passSeconds(330);
+    cluster.first.put(
+        "later",
+        NamespaceRule.of(Kind.SNOWFLAKE, new Form.LaidOut(rule.since(epochMillis + 300_000))));
+    var _ = cluster.issue(0, "later");
+
+    assertEquals(
+        List.of("flakes", "later"),
+        cluster.find(SHOP, id).stream()
+            .map(match -> snowflake(match).namespace().orElseThrow().value())
+            .toList());
+  }
+
+  @Test
   void layoutsThatFitEquallyAreAllShown() {
     SnowflakeRule rule = SnowflakeRule.of(SnowflakeLayout.DEFAULT);
     Cluster cluster = withSnowflakes(rule.since(SnowflakeLayout.EPOCH_DEFAULT_MILLIS + 60_000));

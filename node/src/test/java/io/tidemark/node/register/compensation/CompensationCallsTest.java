@@ -28,6 +28,8 @@ import io.tidemark.node.register.transaction.OpenRequest;
 import io.tidemark.node.register.transaction.OpenRequest.Item;
 import io.tidemark.node.register.transaction.OpenRequest.Name;
 import io.tidemark.node.register.transaction.TransactionService;
+import io.tidemark.node.service.request.Problem;
+import io.tidemark.node.service.request.ProblemException;
 import io.tidemark.node.service.request.RequestContext;
 import java.io.IOException;
 import java.time.Duration;
@@ -186,6 +188,10 @@ final class CompensationCallsTest {
     CompensationStatus done = list(Phase.DONE).compensations().getFirst();
     assertEquals(4, done.attempts());
     assertEquals(200, done.status());
+
+    ProblemException late =
+        assertThrows(ProblemException.class, () -> service.retry(CONTEXT, done.id()));
+    assertEquals(Problem.Code.COMPENSATION_CONFLICT, late.problem().code());
   }
 
   @Test
