@@ -26,6 +26,7 @@ const NARROW = { width: 375, height: 740 };
 /** Filters keep long lists short, because the check takes time for each row. */
 const PAGES = {
   overview: '/overview',
+  traffic: '/traffic?by=key',
   search: '/search?q=order-9004',
   namespaces: '/namespaces',
   'deleted-namespaces': '/namespaces?deleted=true',

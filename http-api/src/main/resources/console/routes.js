@@ -5,6 +5,7 @@
 /** @import { IconName } from './ui/icons.js' */
 import { can } from './core/session.js';
 import { auditPage } from './pages/audit.js';
+import { busiestPage } from './pages/busiest.js';
 import { compensationsPage } from './pages/compensations.js';
 import { keysPage } from './pages/keys.js';
 import { namespacePage } from './pages/namespace.js';
@@ -41,13 +42,14 @@ const SECTIONS = [
  * @typedef {object} Route
  * @property {string} path a * stands for one segment, which is passed to `open`
  * @property {IconName} section
- * @property {Permission} [needs]
+ * @property {Permission | Permission[]} [needs] of several, any will do
  * @property {(view: View, segment: string) => Page} open
  */
 
 /** @type {Route[]} */
 const ROUTES = [
   { path: '/overview', section: 'overview', needs: 'monitor', open: overviewPage },
+  { path: '/traffic', section: 'overview', needs: ['monitor', 'read'], open: busiestPage },
   { path: '/search', section: 'search', open: searchPage },
   { path: '/namespaces', section: 'namespaces', needs: 'read', open: namespacesPage },
   { path: '/new-namespace', section: 'namespaces', needs: 'manage', open: newNamespacePage },
@@ -90,8 +92,10 @@ export function openPage(path, view) {
   for (const { path: pattern, section, needs, open } of ROUTES) {
     const match = path.match(`^${pattern.replace('*', '([^/]+)')}$`);
     if (!match) continue;
-    if (needs && !can(needs)) {
-      return refusal('Not allowed', `This page needs the permission “${needs}”. Sign in with a key that has it.`);
+    const anyOf = [needs ?? []].flat();
+    if (needs && !anyOf.some((each) => can(each))) {
+      const names = anyOf.join('” or “');
+      return refusal('Not allowed', `This page needs the permission “${names}”. Sign in with a key that has it.`);
     }
     return { ...open(view, decode(match[1] ?? '')), section };
   }

@@ -35,6 +35,7 @@ export function namespacesPage(view) {
   return {
     title: 'Namespaces',
     actions: () => html`
+      <a class="button" href=${href('/traffic')}>Traffic</a>
       <a class="button" href=${deletedUrl()}>Deleted</a>
       ${can('manage') ? html`<a class="button primary" href=${href('/new-namespace')}>New namespace</a>` : nothing}`,
     content: namespaceList(view, columns, nearestEndFirst(view)),

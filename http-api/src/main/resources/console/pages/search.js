@@ -14,6 +14,7 @@ import { eventsTable } from './audit.js';
 import { cancelButton } from './register/cancel.js';
 import { creditNoteButton } from './register/credit-note.js';
 import { causeBadge, explainButton } from './register/gaps.js';
+import { namespaceOf, waits } from './requests.js';
 import { numbersTable, transactionFacts } from './transaction.js';
 
 /**
@@ -221,7 +222,9 @@ function requestCard(request) {
       Status: request.status,
       Time: time(request.time),
       By: who(request.principal),
+      Namespace: namespaceOf(request),
       Duration: millis(request.micros && request.micros / 1000),
+      'Waited for': waits(request),
     }),
   );
 }

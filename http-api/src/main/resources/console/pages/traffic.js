@@ -5,6 +5,7 @@
 /** @import { View } from '../core/view.js' */
 import { html } from 'lit-html';
 import { sampleBetween } from '../core/rates.js';
+import { href } from '../core/router.js';
 import { timeChart } from '../ui/chart.js';
 import { compact, millis, percent } from '../ui/format.js';
 import { card } from '../ui/parts.js';
@@ -66,7 +67,8 @@ export function trafficCharts(view) {
         ${card('IDs per second', rate.element, figure(compact(now?.idsPerSecond)))}
         ${card('Error rate', errors.element, figure(percent(failing), failing ? 'bad' : ''))}
         ${card(html`Latency <span class="muted">· 99% within</span>`, html`${latency.element}<small>${LATENCY_SCOPE}</small>`, figure(millis(now?.p99Millis)))}
-      </div>`;
+      </div>
+      <p><a href=${href('/traffic')}>Busiest namespaces and API keys</a></p>`;
   };
 }
 

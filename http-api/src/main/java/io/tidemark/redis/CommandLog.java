@@ -12,8 +12,8 @@ import io.tidemark.http.edge.RequestLogScope;
 import io.tidemark.http.edge.ServerErrorLog;
 import io.tidemark.http.problem.HttpProblems;
 import io.tidemark.node.service.request.Problem;
-import java.time.Instant;
-import java.time.temporal.ChronoUnit;
+import io.tidemark.node.service.request.RequestContext;
+import io.tidemark.node.service.request.RequestProgress;
 import java.util.function.IntSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -59,25 +59,46 @@ final class CommandLog {
   /**
    * A running command, or a batch of commands for one key.
    *
-   * @param key logged in place of the HTTP path
+   * @param namespace null if the command has no key
    */
-  record Entry(String command, String key, String requestId, long startNanos) {}
+  record Entry(
+      String command,
+      @Nullable NamespaceName namespace,
+      String requestId,
+      RequestProgress progress) {
+    /** Returns what is logged in place of the HTTP path. */
+    String key() {
+      return namespace == null ? "redis" : "redis:" + namespace;
+    }
+
+    /** Returns the context for the command's requests to the node. */
+    RequestContext context(Session session) {
+      return session.context().named(requestId).reportingTo(progress);
+    }
+  }
 
   Entry begin(Session session, String command, NamespaceName name) {
-    return new Entry(command, "redis:" + name, session.nextRequestId(), ticker.nanos());
+    return new Entry(command, name, session.nextRequestId(), new RequestProgress(ticker));
   }
 
   /** Starts an entry for a command that has no key. */
   Entry begin(Session session, String command) {
-    return new Entry(command, "redis", session.nextRequestId(), ticker.nanos());
+    return new Entry(command, null, session.nextRequestId(), new RequestProgress(ticker));
   }
 
   /**
-   * Records successful increments, which are left out of the recent requests.
+   * Records successful increments, which are left out of the recent requests unless they are slow.
    *
-   * @param entry may be null while the access log is off
+   * @param entry null if they have not waited, and the access log is off
    */
-  void issued(@Nullable Entry entry, int commands) {
+  void issued(@Nullable Entry entry, Session session, int commands) {
+    countSuccess(entry, commands);
+    if (entry != null && RecentRequests.isSlow(entry.progress())) {
+      note(entry, session, OK);
+    }
+  }
+
+  private void countSuccess(@Nullable Entry entry, int commands) {
     succeeded.increment(commands);
     if (entry != null && AccessLog.isEnabled()) {
       log(entry, OK);
@@ -86,7 +107,7 @@ final class CommandLog {
 
   /** Records the success of any other command, or of a transaction's commands. */
   void succeeded(Entry entry, Session session, int commands) {
-    issued(entry, commands);
+    countSuccess(entry, commands);
     note(entry, session, OK);
   }
 
@@ -128,23 +149,18 @@ final class CommandLog {
 
   private void note(Entry entry, Session session, int status) {
     RecentRequests.PROCESS.add(
-        new RecentRequests.Request(
-            Instant.now().truncatedTo(ChronoUnit.MILLIS),
+        RecentRequests.Request.now(
             entry.requestId(),
-            session.context().principal(),
+            session.context().caller(),
             entry.command(),
             entry.key(),
             status,
-            (ticker.nanos() - entry.startNanos()) / 1_000));
+            entry.namespace(),
+            entry.progress()));
   }
 
   private void log(Entry entry, int status) {
     AccessLog.write(
-        entry.command(),
-        entry.key(),
-        status,
-        ticker.nanos() - entry.startNanos(),
-        entry.requestId(),
-        null);
+        entry.command(), entry.key(), status, entry.progress().nanos(), entry.requestId(), null);
   }
 }

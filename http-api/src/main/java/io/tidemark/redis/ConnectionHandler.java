@@ -256,6 +256,7 @@ final class ConnectionHandler extends ChannelInboundHandlerAdapter {
       return;
     }
     waiting = true;
+    increaseCommands.delay(session, batch);
     ticket =
         turns.await(
             session.context().caller(),

@@ -11,6 +11,7 @@ import io.tidemark.node.namespace.RedisKeyService;
 import io.tidemark.node.service.request.Credential;
 import io.tidemark.node.service.request.Problem;
 import io.tidemark.node.service.request.RequestContext;
+import io.tidemark.node.service.request.RequestProgress;
 import io.tidemark.node.service.request.Requester;
 import io.tidemark.node.service.request.Result;
 import java.util.List;
@@ -36,6 +37,12 @@ interface Counters {
 
   /** The authorized caller, and the login that authenticated it. */
   record Client(RequestContext context, Login login) {
+
+    /** Returns a copy that continues a request for IDs. */
+    Client reportingTo(RequestProgress progress) {
+      progress.identify(context.caller());
+      return new Client(context.reportingTo(progress), login);
+    }
 
     /** Reads a namespace and continues with {@code ifPresent} or {@code ifMissing}. Blocks. */
     <T> Result<T> withNamespace(

@@ -11,6 +11,7 @@ import io.tidemark.http.api.register.SeriesList;
 import io.tidemark.http.api.register.SeriesPage;
 import io.tidemark.http.api.register.SeriesValues;
 import io.tidemark.http.json.ApiJson;
+import io.tidemark.node.service.request.RequestProgress.Wait;
 import io.tidemark.redis.Counters.Client;
 import java.util.List;
 import java.util.Map;
@@ -22,6 +23,7 @@ record ForwardedHashes(ForwardedCounters voter) implements Hashes {
 
   @Override
   public List<String> take(Client client, NamespaceName hash, List<String> fields, int countEach) {
+    client.context().progress().waitFor(Wait.VOTER);
     Map<String, Object> request =
         countEach == 1
             ? Map.of("namespace", hash.value(), "series", fields)

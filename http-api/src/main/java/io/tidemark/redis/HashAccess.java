@@ -144,7 +144,11 @@ record HashAccess(KeyAccess access) {
           Permission.ISSUE,
           key,
           null,
-          (client, hash) -> login.counters().hashes().take(client, hash, fields, countEach));
+          (client, hash) ->
+              login
+                  .counters()
+                  .hashes()
+                  .take(client.reportingTo(context.progress()), hash, fields, countEach));
     }
     return access
         .issue(IssueRequest.ofSeries(context, home, fields, countEach), login, /* costly= */ false)

@@ -6,6 +6,7 @@ import io.tidemark.core.value.NamespaceName;
 import io.tidemark.http.api.register.SeriesPage;
 import io.tidemark.http.api.register.SeriesValues;
 import io.tidemark.node.service.request.Problem;
+import io.tidemark.node.service.request.RequestContext;
 import io.tidemark.node.service.request.Result;
 import io.tidemark.redis.Counters.Client;
 import java.util.ArrayList;
@@ -126,14 +127,9 @@ final class HashCommands {
     return logged(
         session,
         requests,
-        requestId ->
+        context ->
             access.take(
-                session.context().named(requestId),
-                session.login(),
-                requests.getFirst().key(),
-                home,
-                fields,
-                countEach),
+                context, session.login(), requests.getFirst().key(), home, fields, countEach),
         ids -> {
           int[] ends = ends(requests, HashRequest::count);
           return (index, out) -> out.number(Long.parseLong(ids.get(ends[index] - 1)));
@@ -181,8 +177,9 @@ final class HashCommands {
     return logged(
         session,
         List.of(request),
-        requestId ->
-            access.run(session.login(), requestId, permission, request.key(), ifMissing, action),
+        context ->
+            access.run(
+                session.login(), context.requestId(), permission, request.key(), ifMissing, action),
         number -> (_, out) -> out.number(number));
   }
 
@@ -195,10 +192,10 @@ final class HashCommands {
     return logged(
         session,
         requests,
-        requestId ->
+        context ->
             access.run(
                 session.login(),
-                requestId,
+                context.requestId(),
                 Permission.READ,
                 requests.getFirst().key(),
                 missing,
@@ -236,10 +233,10 @@ final class HashCommands {
     return logged(
         session,
         List.of(request),
-        requestId ->
+        context ->
             access.run(
                 session.login(),
-                requestId,
+                context.requestId(),
                 Permission.READ,
                 request.key(),
                 new Scanned(0, List.of()),
@@ -277,12 +274,12 @@ final class HashCommands {
   private <T> CompletionStage<Supplier<IndexedResponses>> logged(
       Session session,
       List<HashRequest> requests,
-      Function<String, CompletionStage<Result<T>>> action,
+      Function<RequestContext, CompletionStage<Result<T>>> action,
       Function<T, IndexedResponses> onSuccess) {
     HashRequest first = requests.getFirst();
     CommandLog.Entry entry = commandLog.begin(session, first.verb().name(), first.key().name());
     return action
-        .apply(entry.requestId())
+        .apply(entry.context(session))
         .handle((result, failure) ->
             () -> {
               if (failure != null) {
@@ -292,7 +289,7 @@ final class HashCommands {
                 return failed(commandLog.refused(entry, session, requests.size(), problem));
               }
               if (first.count() > 0) {
-                commandLog.issued(entry, requests.size());
+                commandLog.issued(entry, session, requests.size());
               } else {
                 commandLog.succeeded(entry, session, requests.size());
               }

@@ -7,6 +7,7 @@ import io.tidemark.http.edge.AccessLog;
 import io.tidemark.node.service.IdText;
 import io.tidemark.node.service.IssuedIds;
 import io.tidemark.node.service.request.Problem;
+import io.tidemark.node.service.request.RequestProgress.Wait;
 import io.tidemark.node.service.request.Result;
 import io.tidemark.node.service.request.RunningRequest;
 import java.util.concurrent.CompletionStage;
@@ -68,7 +69,7 @@ final class IncrementCommands {
   CompletionStage<Consumer<RespWriter>> start(Session session, IncrementBatch batch) {
     return increments
         .issue(
-            session.context().named(entry(session, batch).requestId()),
+            entry(session, batch).context(session),
             session.login(),
             batch.key(),
             batch.count(),
@@ -86,6 +87,11 @@ final class IncrementCommands {
   /** Returns the turns of the large increments on an event loop. */
   BatchTurns turns(EventExecutor loop) {
     return access.waiting().batchTurns(loop);
+  }
+
+  /** Starts timing a batch that waits for its turn. */
+  void delay(Session session, IncrementBatch batch) {
+    entry(session, batch).progress().waitFor(Wait.QUEUE);
   }
 
   /** Refuses a batch whose turn came too late. */
@@ -119,7 +125,7 @@ final class IncrementCommands {
         out.error(error);
       }
     } else if (batch.commands() < before) {
-      commandLog.issued(batch.entry(), before - batch.commands());
+      commandLog.issued(batch.entry(), session, before - batch.commands());
     }
   }
 

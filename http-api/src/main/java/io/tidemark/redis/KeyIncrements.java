@@ -16,6 +16,7 @@ import io.tidemark.node.service.IssuedIds;
 import io.tidemark.node.service.request.Caller;
 import io.tidemark.node.service.request.Problem;
 import io.tidemark.node.service.request.RequestContext;
+import io.tidemark.node.service.request.RequestProgress.Wait;
 import io.tidemark.node.service.request.Result;
 import io.tidemark.redis.Counters.Client;
 import io.tidemark.redis.Counters.Login;
@@ -126,7 +127,7 @@ final class KeyIncrements {
         context.requestId(),
         KeyAccess.TO_ISSUE,
         key,
-        client -> issueBlocking(client, key, count));
+        client -> issueBlocking(client.reportingTo(context.progress()), key, count));
   }
 
   /** Returns whether the namespace was deleted after it was cached, so that it must be revived. */
@@ -153,6 +154,7 @@ final class KeyIncrements {
   /** Creates the namespace if needed, and checks its rule. */
   private Result<IssuedIds> prepareAndIssue(
       Client client, RedisKey key, Function<NamespaceName, Result<IssuedIds>> issue) {
+    client.context().progress().waitFor(Wait.LOOKUP);
     return homes.atHome(
         client,
         key,

@@ -180,7 +180,7 @@ final class RedisKeyCommands {
       this.name = requests.getFirst().name();
       this.entry = commandLog.begin(session, verb.name(), name);
       this.login = session.login();
-      this.context = session.context().named(entry.requestId());
+      this.context = entry.context(session);
     }
 
     /** Runs the later steps. */
@@ -327,7 +327,7 @@ final class RedisKeyCommands {
         error = commandLog.refused(entry, session, requests.size(), problem);
       } else {
         if (verb == Verb.INCR || verb == Verb.INCRBY) {
-          commandLog.issued(entry, 1);
+          commandLog.issued(entry, session, 1);
         } else {
           commandLog.succeeded(entry, session, requests.size());
         }

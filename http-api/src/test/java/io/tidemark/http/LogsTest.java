@@ -2,8 +2,15 @@ package io.tidemark.http;
 
 import static io.tidemark.http.ProblemAssertions.assertProblem;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.tidemark.access.Grant;
+import io.tidemark.access.Grants;
+import io.tidemark.access.Role;
+import io.tidemark.core.value.TenantId;
+import java.util.List;
+import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -21,6 +28,56 @@ final class LogsTest extends SharedServer {
     assertTrue(
         server.get("/logs?request_id=logs-test-2&status=4xx&since=5m").body().contains("422"));
     assertEquals("", server.get("/logs?request_id=logs-test-2&status=5xx").body());
+  }
+
+  @Test
+  void aFailedRequestForIdsNamesItsKeyAndNamespace() throws Exception {
+    server.node.keys.create("app", TenantId.DEFAULT, new Grants(List.of(new Grant(Role.ISSUER))));
+    server.node.keys.create("ops", TenantId.DEFAULT, Grants.ROOT);
+    server.post("/generate?namespace=nowhere", "", "X-API-Key", "app", "X-Request-Id", "logs-404");
+    server.post("/generate", "{", "X-API-Key", "app", "X-Request-Id", "logs-400");
+
+    String principal = "key:" + NamedKeys.key("app").id();
+    assertEquals(
+        principal + " default nowhere",
+        RegisterServer.fields(
+            ok(server.get("/logs?request_id=logs-404", "X-API-Key", "ops")),
+            "principal tenant namespace"));
+    assertEquals(
+        principal,
+        ok(server.get("/logs?request_id=logs-400", "X-API-Key", "ops"))
+            .path("principal")
+            .asString());
+  }
+
+  @Test
+  void onlyASlowRequestForIdsIsKeptAndSaysWhereItWaited() throws Exception {
+    createNamespace("slow-invoices", GAPLESS);
+    server.node.waiting =
+        () -> {
+          for (long end = System.nanoTime() + 100_000_000; System.nanoTime() - end < 0; ) {
+            LockSupport.parkNanos(end - System.nanoTime());
+          }
+        };
+    ok(
+        server.post(
+            "/generate?namespace=slow-invoices&ref=secret-ref", "", "X-Request-Id", "logs-slow"));
+    server.node.waiting = null;
+    ok(server.post("/generate", ""));
+    ok(server.post("/generate", "", "X-Request-Id", "logs-fast"));
+
+    RunningServer.Reply found = server.get("/logs?slow=true&namespace=slow-invoices");
+    JsonNode slow = ok(found);
+    assertEquals("logs-slow 200", RegisterServer.fields(slow, "request_id status"));
+    assertTrue(slow.at("/wait_micros/queue").asLong() >= 100_000, found::body);
+    assertTrue(slow.path("wait_micros").has("log"), found::body);
+    assertFalse(found.body().contains("secret-ref"), found::body);
+    assertEquals("", server.get("/logs?request_id=logs-fast").body());
+    assertTrue(
+        server
+            .get("/logs?request_id=logs-fast", "Accept", "text/html")
+            .body()
+            .contains("kept only if"));
   }
 
   @Test

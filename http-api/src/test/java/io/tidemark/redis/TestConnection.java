@@ -42,9 +42,14 @@ final class TestConnection implements AutoCloseable {
   }
 
   TestConnection(ObservedNode node, Ticker ticker, Counters counters) {
+    this(node, ticker, counters, System::nanoTime);
+  }
+
+  /** Creates a connection that times its commands with {@code logTicker}. */
+  TestConnection(ObservedNode node, Ticker ticker, Counters counters, Ticker logTicker) {
     load = new LoadControl(NodeLimits.DEFAULT, ticker);
     waiting = new WaitingRequests(load, 8 + 2 * Turns.ON_CPU, 0, 0);
-    CommandLog journal = new CommandLog(new SimpleMeterRegistry(), System::nanoTime, () -> 1);
+    CommandLog journal = new CommandLog(new SimpleMeterRegistry(), logTicker, () -> 1);
     KeyAccess access = new KeyAccess(node, waiting);
     channel =
         new EmbeddedChannel(

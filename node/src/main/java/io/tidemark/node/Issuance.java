@@ -1,7 +1,4 @@
 package io.tidemark.node;
-import io.tidemark.node.operate.meter.SkipMeters;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 import io.tidemark.core.namespace.NamespaceRecord;
 import io.tidemark.core.state.ClusterRecord;
@@ -32,6 +29,9 @@ import io.tidemark.node.operate.meter.IssuingMeters;
 import io.tidemark.node.operate.meter.LatencyMeters;
 import io.tidemark.node.operate.meter.MeteredIssuing;
 import io.tidemark.node.operate.meter.ServingMeters;
+import io.tidemark.node.operate.meter.SkipMeters;
+import io.tidemark.node.operate.traffic.SampledIssuing;
+import io.tidemark.node.operate.traffic.TrafficSketch;
 import io.tidemark.node.service.IdIssuing;
 import io.tidemark.node.service.request.Problem;
 import io.tidemark.node.support.schedule.Recurring;
@@ -39,6 +39,8 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** The part of a node that issues IDs from what it has reserved, on a member or on an issuer. */
 final class Issuance implements DrainService.Work {
@@ -51,7 +53,7 @@ final class Issuance implements DrainService.Work {
 
   private static final Logger LOG = LoggerFactory.getLogger(Issuance.class);
 
- private static final long SWEEP_MILLIS = 10_000;
+  private static final long SWEEP_MILLIS = 10_000;
   private static final long CLOCK_CHECK_MILLIS = 200;
 
   private final Environment environment;
@@ -66,6 +68,7 @@ final class Issuance implements DrainService.Work {
   private final PeriodClock periodClock;
   private final IssuingService service;
   private final IssuingMeters meters;
+  private final TrafficSketch sketch;
   private volatile @Nullable IdGenerators generators;
 
   /**
@@ -93,23 +96,25 @@ final class Issuance implements DrainService.Work {
         new PeriodClock(known::replicatedMillis, environment.ticker(), environment.wall(), limits);
     this.service = new IssuingService(environment.load(), leaderTracker, log);
     this.meters = new IssuingMeters(environment.registry());
+    this.sketch = new TrafficSketch(environment.ticker());
     proposer.reportDurations(LatencyMeters.commits(environment.registry()));
   }
 
-  TrafficCounts traffic() {
-    return meters.traffic(environment.wall().millis());
+  /** Returns the counters, with at most this many of the busiest namespaces and callers. */
+  TrafficCounts traffic(int namesMax) {
+    return meters.traffic(environment.wall().millis()).with(sketch.recent().first(namesMax));
   }
 
-  /** Adds the errors of a service to the {@link #traffic}. */
+  /** Adds the requests and errors of a service to the {@link #traffic}. */
   IdIssuing metered(IdIssuing issuing) {
-    return new MeteredIssuing(issuing, meters);
+    return new MeteredIssuing(new SampledIssuing(issuing, sketch, environment.ticker()), meters);
   }
 
   SkipMeters skips() {
- return meters.skips();
- }
+    return meters.skips();
+  }
 
- IssuingService service() {
+  IssuingService service() {
     return service;
   }
 
@@ -185,6 +190,7 @@ final class Issuance implements DrainService.Work {
     Recurring.run(scheduler, "time out waiting requests", TICK_MILLIS, service::expireWaits);
     Recurring.run(scheduler, "drop expired holdings", SWEEP_MILLIS, opened::sweep);
     Recurring.run(scheduler, "total the issued IDs", IssuingMeters.COLLECT_MILLIS, meters::collect);
+    Recurring.run(scheduler, "rank the traffic", TrafficSketch.TICK_MILLIS, sketch::tick);
     service.open(opened);
     generators = opened; // Last, so that a concurrent drain never sees a half-open node.
   }
@@ -210,7 +216,7 @@ final class Issuance implements DrainService.Work {
   @Override
   public boolean pause(Problem why, long millisMax) throws InterruptedException {
     service.close(why);
- skips().pause();
+    skips().pause();
     boolean quiet = service.awaitIdle(millisMax);
     IdGenerators open = generators;
     if (open != null) {
@@ -223,8 +229,8 @@ final class Issuance implements DrainService.Work {
   public void resume() {
     IdGenerators open = generators;
     skips().resume();
- if (open != null) {
- service.open(open);
+    if (open != null) {
+      service.open(open);
     }
   }
 
@@ -236,7 +242,7 @@ final class Issuance implements DrainService.Work {
    */
   boolean stop(long millisMax) throws InterruptedException {
     service.close(STOPPING);
- skips().pause();
+    skips().pause();
     boolean quiet = service.awaitIdle(millisMax);
     IdGenerators open = generators;
     if (open != null) {

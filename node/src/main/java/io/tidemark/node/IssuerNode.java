@@ -14,6 +14,7 @@ import io.tidemark.node.access.Authorization;
 import io.tidemark.node.access.Authorizer;
 import io.tidemark.node.access.StartupAuthorizer;
 import io.tidemark.node.access.guard.GuardedIssuing;
+import io.tidemark.node.cluster.peer.RecentTraffic;
 import io.tidemark.node.cluster.process.Build;
 import io.tidemark.node.cluster.process.ClockWatch;
 import io.tidemark.node.cluster.read.Rounds;
@@ -220,7 +221,7 @@ public final class IssuerNode implements NodeServices {
     access.warnIfOpen(config.ports().http());
     access.start(scheduler, proposer);
     watch.reportStale(access::takeStaleTokenIssuers);
-    watch.reportTraffic(issuance::traffic);
+    watch.reportTraffic(() -> issuance.traffic(RecentTraffic.ISSUER_SHARES_MAX));
     Recurring.run(
         scheduler, "time out counter requests", Issuance.TICK_MILLIS, voters::expireForwarded);
     issuance.open(generators, false, scheduler);

@@ -14,6 +14,7 @@ import io.tidemark.node.cluster.member.MemberStart;
 import io.tidemark.node.cluster.member.RaftMember;
 import io.tidemark.node.cluster.peer.DrainControl;
 import io.tidemark.node.cluster.peer.NodeTraffic;
+import io.tidemark.node.cluster.peer.RecentTraffic;
 import io.tidemark.node.cluster.peer.TrafficCounts;
 import io.tidemark.node.cluster.peer.Vitals;
 import io.tidemark.node.cluster.process.Build;
@@ -477,7 +478,7 @@ public final class Node implements NodeServices {
     @Override
     public @Nullable TrafficCounts traffic() {
       Serving open = serving;
-      return open == null ? null : open.issuance().traffic();
+      return open == null ? null : open.issuance().traffic(RecentTraffic.SHARES_MAX);
     }
 
     @Override

@@ -267,6 +267,15 @@ final class IssuerNodeTest {
             .map(node -> "%s %s %d".formatted(node.name(), node.role(), node.counts().requests()))
             .collect(Collectors.toSet()));
     assertEquals(List.of(), voter.stateReport().orElseThrow().risks());
+    Awaitility.await()
+        .atMost(WAIT_MAX)
+        .until(() ->
+            voter.traffic().stream()
+                    .filter(node ->
+                        node.counts().recent().namespaces().stream()
+                            .anyMatch(share -> share.name().equals("ordered")))
+                    .count()
+                == 3);
   }
 
   private void timestampsIncreaseAcrossNodes() {

@@ -39,6 +39,12 @@ public record Principal(String text) {
         : Optional.empty();
   }
 
+  /** Returns the issuer's part of an external token's principal, and any other unchanged. */
+  public Principal withoutSubject() {
+    int end = text.startsWith(TOKEN) ? text.indexOf(':', TOKEN.length()) : -1;
+    return end < 0 ? this : new Principal(text.substring(0, end));
+  }
+
   /** Returns whether the caller proved that it can read this node's data directory. */
   public boolean isDiskOf(String node) {
     return text.equals(DISK + node);

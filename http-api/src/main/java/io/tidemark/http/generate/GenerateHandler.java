@@ -87,7 +87,7 @@ final class GenerateHandler extends ChannelDuplexHandler {
     this.responses = responses;
     this.decoded = decoded;
     this.pacer = service.pacer();
-    this.responder = new GenerateResponder(service, responses, decoded, pacer);
+    this.responder = new GenerateResponder(service, responses, decoded, pacer, ticker);
     this.envelopes = service.requestFactory(ticker);
     this.passedRequests = service.passedRequests();
   }
@@ -351,9 +351,10 @@ final class GenerateHandler extends ChannelDuplexHandler {
               context, current, request, body, lastRequestRead, () -> proceed(context));
         }
       }
-      case REFUSE -> respond(context, current, HttpReply.problem(current, BatchPacer.NO_ROOM));
-      case LATE -> respond(context, current, HttpReply.problem(current, RunningRequest.LATE));
+      case REFUSE -> responder.refuse(context, current, request, BatchPacer.NO_ROOM, isLast());
+      case LATE -> responder.refuse(context, current, request, RunningRequest.LATE, isLast());
       case WAIT -> {
+        responder.delay();
         // The body is read again later, under the access rules of that time.
         envelope = current;
         reading = Reading.OWN_BODY;
@@ -434,6 +435,11 @@ final class GenerateHandler extends ChannelDuplexHandler {
         && !responses.hasEnded()
         && !lastRequestRead
         && closeWanted == null;
+  }
+
+  /** Sets the result of the next request, which has been tried already and must count only once. */
+  void failNext(Problem problem) {
+    responder.failNext(problem);
   }
 
   /** Returns whether a request for this many IDs can be served without waiting. */

@@ -28,6 +28,8 @@ import io.tidemark.node.service.IdText;
 import io.tidemark.node.service.Idempotency;
 import io.tidemark.node.service.IssueRequest;
 import io.tidemark.node.service.IssuedIds;
+import io.tidemark.node.service.request.RequestProgress;
+import io.tidemark.node.service.request.RequestProgress.Wait;
 import io.tidemark.node.service.request.Requester;
 import io.tidemark.node.service.request.Requester.Work;
 import io.tidemark.node.service.request.Result;
@@ -183,16 +185,17 @@ public final class GenerateService {
   /**
    * Serves a repeat of an earlier request from memory.
    *
-   * @return the body, or null if the request must take the normal path; no IDs reach the client in
-   *     that case
+   * @return the body, a failure, or null if the request must take the normal path; no IDs reach the
+   *     client in that case
    */
-  @Nullable IdText tryIssueRepeat(ParsedGenerateRequest parsed) {
+  @Nullable Result<IdText> tryIssueRepeat(ParsedGenerateRequest parsed) {
     IdText text = beginBody(parsed);
     try {
-      if (issuing.tryIssue(parsed.request(), text) instanceof Result.Success) {
+      Result<IdText> result = issuing.tryIssue(parsed.request(), text);
+      if (result instanceof Result.Success) {
         end(parsed, text, OBJECT_END);
-        return text;
       }
+      return result;
     } catch (RuntimeException e) {
       LOG.warn("could not issue {} from memory; retrying on the normal path", parsed.request(), e);
     }
@@ -210,8 +213,10 @@ public final class GenerateService {
       RequestEnvelope envelope,
       ParsedGenerateRequest parsed,
       byte[] body,
+      RequestProgress progress,
       Consumer<HttpReply> callback) {
     if (forwarder != null && !parsed.request().isPlain()) {
+      progress.waitFor(Wait.VOTER);
       forwarder.send(
           context.channel(),
           envelope.head(),
@@ -221,8 +226,12 @@ public final class GenerateService {
               envelope, meters.of(envelope.head(), parsed.request().context().caller()), callback));
       return;
     }
+    IssueRequest request = parsed.request();
     var _ =
-        start(context.channel(), envelope, parsed.request().named(envelope.id()))
+        start(
+                context.channel(),
+                envelope,
+                request.withContext(request.context().named(envelope.id()).reportingTo(progress)))
             .handleAsync(
                 (result, failure) -> {
                   callback.accept(

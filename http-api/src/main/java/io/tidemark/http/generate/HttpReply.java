@@ -17,14 +17,11 @@ import io.netty.handler.codec.http.ReadOnlyHttpHeaders;
 import io.netty.util.AsciiString;
 import io.tidemark.http.edge.ContentCodings;
 import io.tidemark.http.edge.Credentials;
-import io.tidemark.http.edge.RecentRequests;
 import io.tidemark.http.edge.ResponseFactory;
 import io.tidemark.http.edge.ServerErrorLog;
 import io.tidemark.http.problem.HttpProblems;
 import io.tidemark.node.service.request.Problem;
 import java.nio.charset.StandardCharsets;
-import java.time.Instant;
-import java.time.temporal.ChronoUnit;
 import java.util.Map;
 
 /**
@@ -89,15 +86,6 @@ record HttpReply(
     ServerErrorLog.write(
         error, envelope.method(), envelope.path(), envelope.id(), envelope.traceparent());
     int status = error.code().status();
-    RecentRequests.PROCESS.add(
-        new RecentRequests.Request(
-            Instant.now().truncatedTo(ChronoUnit.MILLIS),
-            envelope.id(),
-            "",
-            envelope.method(),
-            envelope.path(),
-            status,
-            -1));
     AsciiString extraName = null;
     CharSequence extraValue = "";
     if (status == HttpResponseStatus.UNAUTHORIZED.code()) {

@@ -7,6 +7,8 @@ import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.handler.codec.http.HttpResponseStatus;
 import io.tidemark.http.edge.AccessLog;
 import io.tidemark.node.service.IdText;
+import io.tidemark.node.service.request.Problem;
+import io.tidemark.node.service.request.Result;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -156,8 +158,11 @@ final class RepeatedRequests extends ChannelInboundHandlerAdapter {
         || AccessLog.isEnabled()) {
       return false;
     }
-    IdText text = service.tryIssueRepeat(cached.request());
-    if (text == null) {
+    Result<IdText> result = service.tryIssueRepeat(cached.request());
+    if (!(result instanceof Result.Success<IdText>(IdText text))) {
+      if (result instanceof Result.Failure<IdText>(Problem problem)) {
+        handler.failNext(problem);
+      }
       return false;
     }
     bytes.skipBytes(match.lengthBytes());

@@ -236,7 +236,9 @@ public final class QueryParameters implements QueryCheck {
             "Files",
             Set.of("overwrite"),
             "Cluster",
-            Set.of("step_limit", "time", "pattern", "skip_bound", "second_spellings"),
+            Set.of("step_limit", "time", "pattern", "skip_bound", "second_spellings", "by"),
+            "Node",
+            Set.of("slow"),
             "Access",
             Set.of("claims", "search", "state", "to", "page_size", "include_deleted"));
 

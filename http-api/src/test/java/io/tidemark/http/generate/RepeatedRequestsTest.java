@@ -66,10 +66,12 @@ final class RepeatedRequestsTest {
     int issued;
 
     boolean exhausted;
+    int refused;
 
     @Override
     public Result<IdText> tryIssue(IssueRequest request, IdText text) {
       if (exhausted) {
+        refused++;
         return Result.failure(Problem.unavailable(Problem.Code.NO_QUORUM, "no leader"));
       }
       for (int i = 0; i < request.count(); i++) {
@@ -234,6 +236,7 @@ final class RepeatedRequestsTest {
     connection.send(SINGLE);
     List<String> responses = connection.responses();
     assertTrue(responses.get(2).startsWith("503 "), responses::toString);
+    assertEquals(1, connection.issuing.refused, "a failure must count only once");
     assertEquals("200 {\"id\":\"3\"}", responses.get(3));
   }
 

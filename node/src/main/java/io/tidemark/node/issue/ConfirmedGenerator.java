@@ -6,6 +6,7 @@ import io.tidemark.node.issue.support.IssuingContext;
 import io.tidemark.node.issue.support.ReservationResult;
 import io.tidemark.node.service.IdText;
 import io.tidemark.node.service.request.Problem;
+import io.tidemark.node.service.request.RequestProgress.Wait;
 import io.tidemark.node.service.request.Result;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -58,6 +59,11 @@ final class ConfirmedGenerator implements IdGenerator {
   @Override
   public boolean isDropped() {
     return dropped;
+  }
+
+  @Override
+  public Wait waitsFor() {
+    return generator.waitsFor();
   }
 
   @Override

@@ -1,6 +1,4 @@
 package io.tidemark.node.issue;
-import io.tidemark.node.log.counter.CounterReason;
-import io.tidemark.core.value.SkipCause;
 
 import io.tidemark.core.command.Command;
 import io.tidemark.core.command.Outcome;
@@ -14,6 +12,7 @@ import io.tidemark.core.namespace.NamespaceRecord;
 import io.tidemark.core.namespace.SequenceMode;
 import io.tidemark.core.namespace.SequenceRule;
 import io.tidemark.core.value.NamespaceKey;
+import io.tidemark.core.value.SkipCause;
 import io.tidemark.node.issue.period.PeriodCalendar;
 import io.tidemark.node.issue.period.PeriodSpan;
 import io.tidemark.node.issue.period.Placement;
@@ -22,6 +21,7 @@ import io.tidemark.node.issue.support.ReservationResult;
 import io.tidemark.node.issue.support.SequencePrinting;
 import io.tidemark.node.log.LeaderTracker;
 import io.tidemark.node.log.Proposal;
+import io.tidemark.node.log.counter.CounterReason;
 import io.tidemark.node.service.DocumentDate;
 import io.tidemark.node.service.request.Problem;
 import io.tidemark.node.service.request.RequestContext;
@@ -188,7 +188,7 @@ public final class DatedNumbers {
             context.proposer().attempt(command, RequestContext.ofNode(namespace.tenant())),
             leaderTracker.deadlineNanos());
     ReservationResult.countIfLost(context, proposal, count);
- if (generators.isDropped()) {
+    if (generators.isDropped()) {
       return Result.failure(ReservationResult.dropped());
     }
     if (proposal instanceof Proposal.Decided(_, LineOutcome.RangeReserved reserved, _)) {
@@ -196,7 +196,7 @@ public final class DatedNumbers {
       if (rule.mode() == SequenceMode.MONOTONIC) {
         context.metrics().counterServed(reasonOf(rule), 1);
       }
-      context.metrics().committed(context.ticker().nanos() - begun);
+      context.metrics().committed(Kind.SEQUENCE, context.ticker().nanos() - begun, false);
       SequencePrinting printing = context.printing();
       return Result.of(
           printing.ids(

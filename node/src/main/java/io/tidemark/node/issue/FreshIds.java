@@ -12,6 +12,7 @@ import io.tidemark.node.service.IdText;
 import io.tidemark.node.service.IssueRequest;
 import io.tidemark.node.service.IssueRequest.Source;
 import io.tidemark.node.service.request.Problem;
+import io.tidemark.node.service.request.RequestProgress.Wait;
 import io.tidemark.node.service.request.Result;
 import java.util.List;
 import java.util.Optional;
@@ -77,6 +78,7 @@ record FreshIds(
         return Result.failure(notFound(request));
       }
       if (generator != null) {
+        request.waitFor(generator.waitsFor());
         Result<List<String>> result = generator.issue(request.count(), deadline);
         boolean retry =
             result instanceof Result.Failure
@@ -89,6 +91,7 @@ record FreshIds(
           continue; // It has left the map, so the next generator uses the currently applied rule.
         }
       }
+      request.waitFor(Wait.LOOKUP);
       Problem unconfirmed = quorumRead.confirm(deadline);
       if (unconfirmed != null) {
         return Result.failure(unconfirmed);
@@ -111,6 +114,7 @@ record FreshIds(
         && (first.get() instanceof Result.Success || leaderTracker.millisUntil(deadline) <= 0)) {
       return first.get();
     }
+    request.waitFor(Wait.LOOKUP);
     Problem unconfirmed = quorumRead.confirm(deadline);
     if (unconfirmed != null) {
       return Result.failure(unconfirmed);
@@ -120,6 +124,7 @@ record FreshIds(
 
   /** Returns empty if this node lacks the namespace or its latest rule. */
   private Optional<Result<List<String>>> attemptDated(IssueRequest request, NamespaceKey key) {
+    request.waitFor(Wait.LOG);
     DatedNumbers dated = generators.dated();
     return Optional.ofNullable(
         dated.issue(

@@ -1,11 +1,10 @@
 package io.tidemark.node.issue;
-import io.tidemark.node.log.counter.CounterReason;
-import io.tidemark.core.namespace.SequenceMode;
-import org.jspecify.annotations.Nullable;
 
 import io.tidemark.core.command.Outcome;
 import io.tidemark.core.command.RejectionReason;
+import io.tidemark.core.namespace.Kind;
 import io.tidemark.core.namespace.NamespaceRecord;
+import io.tidemark.core.namespace.SequenceMode;
 import io.tidemark.core.namespace.SequenceRule;
 import io.tidemark.core.series.SeriesCounters;
 import io.tidemark.node.issue.IdempotentStep.CatchUp;
@@ -18,18 +17,21 @@ import io.tidemark.node.issue.support.ReservationResult;
 import io.tidemark.node.log.Proposal;
 import io.tidemark.node.log.QuorumRead;
 import io.tidemark.node.log.Undecided;
+import io.tidemark.node.log.counter.CounterReason;
 import io.tidemark.node.service.IdIssuing.BlockingRunner;
 import io.tidemark.node.service.IdText;
 import io.tidemark.node.service.Idempotency;
 import io.tidemark.node.service.IssueRequest;
 import io.tidemark.node.service.IssuedIds;
 import io.tidemark.node.service.request.Problem;
+import io.tidemark.node.service.request.RequestProgress.Wait;
 import io.tidemark.node.service.request.Result;
 import io.tidemark.template.Template;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.locks.LockSupport;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Takes one request with a ref, an idempotency key or unprinted series through its {@linkplain
@@ -72,8 +74,8 @@ final class IdempotentRequest {
   /** Whether this node has applied everything that was committed before the request arrived. */
   private boolean caughtUp;
 
- /** Whether the last proposal was for a {@code monotonic} sequence. */
- private boolean ofCounter;
+  /** Whether the last proposal was for a {@code monotonic} sequence. */
+  private boolean ofCounter;
 
   IdempotentRequest(IssueRequest request, FreshIds freshIds) {
     this.request = request;
@@ -97,12 +99,23 @@ final class IdempotentRequest {
         ready.isPresent() ? proposeAsync(ready.get()) : blocking.run(this::run);
     return issued.whenComplete((result, _) -> {
       if (ofCounter && result instanceof Result.Success) {
-        context.metrics().counterServed(request.idempotency() == null ? CounterReason.SERIES : CounterReason.IDEMPOTENT, 1);
+        context
+            .metrics()
+            .counterServed(
+                request.idempotency() == null ? CounterReason.SERIES : CounterReason.IDEMPOTENT, 1);
       }
-      if (result instanceof Result.Success<IssuedIds>(IssuedIds ids) && !ids.replayed()) {
-        context.metrics().committed(context.ticker().nanos() - begun);
+      if (result instanceof Result.Success<IssuedIds>(IssuedIds ids)) {
+        context.metrics().committed(kind(), context.ticker().nanos() - begun, ids.replayed());
       }
     });
+  }
+
+  private Kind kind() {
+    if (request.source() instanceof IssueRequest.Source.OfKind(Kind kind)) {
+      return kind;
+    }
+    NamespaceRecord namespace = commands.namespaceOf(request);
+    return namespace == null ? Kind.SEQUENCE : namespace.rule().kind(); // It was just deleted.
   }
 
   /** Returns the command to propose, or empty if the request needs a thread. */
@@ -134,8 +147,9 @@ final class IdempotentRequest {
 
   /** Proposes the command once. If that doesn't settle the request, it continues on a thread. */
   private CompletableFuture<Result<IssuedIds>> proposeAsync(Propose step) {
- mayHaveEffect = true;
- ofCounter = isCounter(step.namespace());
+    ofCounter = isCounter(step.namespace());
+    mayHaveEffect = true;
+    request.waitFor(Wait.LOG);
     return context
         .proposer()
         .propose(step.command(), nonce, request.context())
@@ -160,6 +174,7 @@ final class IdempotentRequest {
     Verdict verdict = attempt();
     if (verdict instanceof CatchUp reason) {
       mayHaveEffect |= reason == CatchUp.TO_FORMAT;
+      request.waitFor(Wait.LOOKUP);
       Problem unconfirmed = quorumRead.confirm(deadlineNanos);
       if (unconfirmed != null) {
         return Result.failure(withEffect(unconfirmed));
@@ -200,7 +215,8 @@ final class IdempotentRequest {
   }
 
   private Verdict proposeUntilDecided(Propose step) {
- ofCounter = isCounter(step.namespace());
+    ofCounter = isCounter(step.namespace());
+    request.waitFor(Wait.LOG);
     while (true) {
       Proposal proposal =
           context

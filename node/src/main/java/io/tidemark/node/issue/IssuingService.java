@@ -18,6 +18,7 @@ import io.tidemark.node.service.IssueRequest.Source;
 import io.tidemark.node.service.IssuedIds;
 import io.tidemark.node.service.request.LoadControl;
 import io.tidemark.node.service.request.Problem;
+import io.tidemark.node.service.request.RequestProgress.Wait;
 import io.tidemark.node.service.request.Result;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -107,6 +108,7 @@ public final class IssuingService implements IdIssuing {
       issued = route(freshIds, request, blocking);
       return issued.whenComplete((result, _) -> {
         place.release();
+        request.waitFor(Wait.QUEUE);
         if (result instanceof Result.Failure<IssuedIds>(Problem problem)
             && Undecided.isOverload(problem)) {
           waiters.refuse(request.context().caller(), problem);
@@ -121,6 +123,7 @@ public final class IssuingService implements IdIssuing {
 
   private CompletableFuture<Result<IssuedIds>> route(
       FreshIds freshIds, IssueRequest request, BlockingRunner runner) {
+    request.waitFor(Wait.QUEUE);
     boolean slow = freshIds.isSlow(request);
     // The turn comes first, so that the rule and the period are those of that moment.
     BlockingRunner blocking =
@@ -157,6 +160,7 @@ public final class IssuingService implements IdIssuing {
 
   /** Routes a request whose namespace may just have been created through another node. Blocks. */
   private Result<IssuedIds> routeAfterRead(FreshIds freshIds, IssueRequest request) {
+    request.waitFor(Wait.LOOKUP);
     Problem unconfirmed = quorumRead.confirm(leaderTracker.deadlineNanos());
     if (unconfirmed != null) {
       return Result.failure(unconfirmed);
@@ -171,8 +175,10 @@ public final class IssuingService implements IdIssuing {
       FreshIds freshIds, IssueRequest request, BlockingRunner blocking) {
     long deadline = leaderTracker.deadlineNanos();
     IdGenerator generator = freshIds.generatorOf(request);
+    request.waitFor(generator == null ? Wait.QUEUE : generator.waitsFor());
     var ids = generator == null ? null : generator.join(request.count());
     if (ids == null) {
+      request.waitFor(Wait.QUEUE);
       return blocking.run(() -> IssuedIds.from(freshIds.generate(request, deadline)));
     }
     // If the reservation fails, for example without a leader or after a rule change, the request

@@ -5,6 +5,7 @@ import io.tidemark.core.value.NamespaceKey;
 import io.tidemark.node.issue.support.IdGenerator;
 import io.tidemark.node.service.IdText;
 import io.tidemark.node.service.request.Problem;
+import io.tidemark.node.service.request.RequestProgress.Wait;
 import io.tidemark.node.service.request.Result;
 import java.util.List;
 import java.util.Objects;
@@ -36,6 +37,11 @@ record PerRequestGenerator(NamespaceKey namespace, DatedNumbers numbers) impleme
                     Problem.Code.NO_QUORUM, "the namespace's rule was changed; retry the request"));
     return Objects.requireNonNullElseGet(
         numbers.issue(namespace, null, "", count, changed), changed);
+  }
+
+  @Override
+  public Wait waitsFor() {
+    return Wait.LOG;
   }
 
   @Override

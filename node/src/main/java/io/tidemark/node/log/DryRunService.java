@@ -16,6 +16,11 @@ public record DryRunService(ClusterState state) {
     state.catchUp();
     return state.gated(() ->
         change.apply(
-            new RequestContext(context.caller(), context.requestId(), true, context.running())));
+            new RequestContext(
+                context.caller(),
+                context.requestId(),
+                true,
+                context.running(),
+                context.progress())));
   }
 }

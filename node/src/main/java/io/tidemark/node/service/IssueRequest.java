@@ -7,6 +7,7 @@ import io.tidemark.core.value.NamespaceName;
 import io.tidemark.core.value.TenantId;
 import io.tidemark.node.service.request.Caller;
 import io.tidemark.node.service.request.RequestContext;
+import io.tidemark.node.service.request.RequestProgress.Wait;
 import io.tidemark.node.service.request.RunningRequest;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -142,14 +143,14 @@ public record IssueRequest(
     return withContext(context.by(caller));
   }
 
-  /** Returns a copy with a request id. */
-  public IssueRequest named(String requestId) {
-    return withContext(context.named(requestId));
-  }
-
   /** Returns a copy that may wait. */
   public IssueRequest in(RunningRequest running) {
     return withContext(context.in(running));
+  }
+
+  /** Records what the request waits for from now on. */
+  public void waitFor(Wait wait) {
+    context.progress().waitFor(wait);
   }
 
   /** Selects the rule that generates the IDs. */

@@ -2,6 +2,7 @@ package io.tidemark.http.api.cluster;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import java.time.Instant;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -14,6 +15,10 @@ import org.jspecify.annotations.Nullable;
  * @param path the path, without the query
  * @param status the HTTP status
  * @param micros how long it took
+ * @param tenant the tenant that a request for IDs acted in
+ * @param namespace the namespace of a request for IDs
+ * @param waitMicros how long a request for IDs waited for each of queue, access, lookup,
+ *     reservation, leader, log and voter
  */
 public record LoggedRequest(
     Instant time,
@@ -22,4 +27,7 @@ public record LoggedRequest(
     String method,
     String path,
     long status,
-    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Long micros) {}
+    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Long micros,
+    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String tenant,
+    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String namespace,
+    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Map<String, Long> waitMicros) {}

@@ -10,6 +10,7 @@ import io.swagger.v3.oas.annotations.media.Schema;
 import io.swagger.v3.oas.annotations.responses.ApiResponse;
 import io.swagger.v3.oas.annotations.tags.Tag;
 import io.tidemark.access.Permission;
+import io.tidemark.core.value.NamespaceName;
 import io.tidemark.http.annotation.Confidential;
 import io.tidemark.http.annotation.Cost;
 import io.tidemark.http.annotation.RequiresPermission;
@@ -17,6 +18,7 @@ import io.tidemark.http.api.cluster.LoggedRequest;
 import io.tidemark.http.edge.Exchange;
 import io.tidemark.http.edge.RecentRequests;
 import io.tidemark.http.edge.RecentRequests.Request;
+import io.tidemark.http.edge.Requests;
 import io.tidemark.http.edge.ResponseFactory;
 import io.tidemark.http.json.ApiJson;
 import io.tidemark.http.problem.HttpProblems;
@@ -27,8 +29,12 @@ import java.nio.charset.StandardCharsets;
 import java.time.DateTimeException;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** {@code GET /logs}: this node's recent requests, as HTML or newline-delimited JSON. */
@@ -59,10 +65,13 @@ final class LogsResource {
         <input name="path" placeholder="part of the path">
         <input name="status" placeholder="status, such as 503 or 5xx" size="24">
         <input name="since" placeholder="since, such as 15m">
+        <input name="namespace" placeholder="namespace">
+        <label><input type="checkbox" name="slow" value="true">only slow requests for IDs</label>
         <button>Show</button>
       </form>
+      <p>Requests for IDs are kept only if they fail, or take 100 ms or more.
       <table>
-      <tr><th>Time<th>Status<th>Took<th>Method<th>Path<th>Principal<th>Request id
+      <tr><th>Time<th>Status<th>Took<th>Method<th>Path<th>Principal<th>Request id<th>Namespace<th>Waited for
       """;
 
   private final ResponseFactory responses;
@@ -72,12 +81,14 @@ final class LogsResource {
   }
 
   /**
-   * List the node's recent requests.
+   * List the node's recent requests. Those for IDs are kept only if they fail or are slow.
    *
    * @param requestId only the request with this id
    * @param path only requests whose path contains this
    * @param status only this status, such as 503 or 5xx
    * @param since a time, or how long ago, such as 15m
+   * @param namespace only requests for IDs of this namespace
+   * @param slow only requests for IDs that took 100 ms or more
    * @param limit the maximum number of items to return
    */
   @Get("/logs")
@@ -95,10 +106,15 @@ final class LogsResource {
       @QueryValue @Nullable String path,
       @QueryValue @Nullable String status,
       @QueryValue @Nullable String since,
+      @QueryValue @Nullable String namespace,
+      @QueryValue(defaultValue = "false") boolean slow,
       @QueryValue(defaultValue = "1000") @Min(1) @Max(9_999) int limit) {
     boolean page = responses.negotiate(exchange, List.of(LINES, PAGE)).equals(PAGE);
+    Optional<NamespaceName> only =
+        Requests.namespace("namespace", ApiJson.emptyToNull(orEmpty(namespace)));
     Predicate<Request> filter =
-        filter(orEmpty(requestId), orEmpty(path), orEmpty(status), orEmpty(since));
+        filter(orEmpty(requestId), orEmpty(path), orEmpty(status), orEmpty(since))
+            .and(request -> (!slow || request.isSlow()) && only.map(request::isFor).orElse(true));
     StringBuilder text = new StringBuilder(page ? HEAD : "");
     RecentRequests.PROCESS
         .latest(filter, limit)
@@ -140,16 +156,27 @@ final class LogsResource {
   }
 
   private static String row(Request request) {
-    return "<tr%s><td>%s<td>%d<td>%s<td>%s<td>%s<td>%s<td>%s\n"
+    LoggedRequest logged = request.logged();
+    return "<tr%s><td>%s<td>%d<td>%s<td>%s<td>%s<td>%s<td>%s<td>%s<td>%s\n"
         .formatted(
             request.status() >= 500 ? " class=\"bad\"" : "",
             request.time(),
             request.status(),
-            request.micros() < 0 ? "" : "%.1f ms".formatted(request.micros() / 1e3),
+            request.micros() < 0 ? "" : millis(request.micros()),
             escaped(request.method()),
             escaped(request.path()),
             escaped(request.principal()),
-            escaped(request.id()));
+            escaped(request.id()),
+            logged.namespace() == null ? "" : escaped(logged.tenant() + "/" + logged.namespace()),
+            Objects.requireNonNullElse(logged.waitMicros(), Map.<String, Long>of())
+                .entrySet()
+                .stream()
+                .map(wait -> wait.getKey() + " " + millis(wait.getValue()))
+                .collect(Collectors.joining(", ")));
+  }
+
+  private static String millis(long micros) {
+    return "%.1f ms".formatted(micros / 1e3);
   }
 
   private static String escaped(String text) {

@@ -14,6 +14,7 @@ import io.tidemark.node.service.request.Credential;
 import io.tidemark.node.service.request.IdQuota;
 import io.tidemark.node.service.request.Problem;
 import io.tidemark.node.service.request.ProblemException;
+import io.tidemark.node.service.request.RequestProgress.Wait;
 import io.tidemark.node.service.request.Result;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
@@ -90,6 +91,7 @@ public final class GuardedIssuing implements IdIssuing {
 
   /** Authenticates the caller if necessary, admits the request and waits for its result. Blocks. */
   private Result<IssuedIds> admitAndIssue(IssueRequest request) {
+    request.waitFor(Wait.ACCESS);
     Caller caller = request.context().caller();
     Credential pending = caller.pending();
     if (pending != null) {
@@ -98,6 +100,7 @@ public final class GuardedIssuing implements IdIssuing {
         case Result.Success<Caller>(Caller identified) -> admitAndIssue(request.by(identified));
       };
     }
+    request.context().progress().identify(caller);
     Problem stale = confirmed();
     Problem refusal = stale == null ? refusal(caller, request) : stale;
     if (refusal != null) {

@@ -11,6 +11,7 @@ import org.jspecify.annotations.Nullable;
  * @param errors the requests that failed for a reason on the server
  * @param waits the requests by how long they waited for the cluster, in ascending order
  * @param failures null if no request has failed recently
+ * @param recent null from a release that doesn't report it
  */
 public record TrafficCounts(
     long clockMillis,
@@ -18,7 +19,24 @@ public record TrafficCounts(
     long requests,
     long errors,
     List<Bucket> waits,
-    @Nullable Failures failures) {
+    @Nullable Failures failures,
+    @Nullable RecentTraffic recent) {
+
+  /** Creates counts without names. */
+  public TrafficCounts(
+      long clockMillis,
+      long ids,
+      long requests,
+      long errors,
+      List<Bucket> waits,
+      @Nullable Failures failures) {
+    this(clockMillis, ids, requests, errors, waits, failures, null);
+  }
+
+  /** Returns a copy with the busiest namespaces and callers. */
+  public TrafficCounts with(RecentTraffic busiest) {
+    return new TrafficCounts(clockMillis, ids, requests, errors, waits, failures, busiest);
+  }
 
   /**
    * Requests that have kept failing with status 500 or 503.

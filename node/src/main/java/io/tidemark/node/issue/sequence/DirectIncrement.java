@@ -1,6 +1,4 @@
 package io.tidemark.node.issue.sequence;
-import io.tidemark.node.log.counter.CounterReason;
-import io.tidemark.node.log.counter.OrderedCounters;
 
 import io.tidemark.core.command.Command;
 import io.tidemark.core.command.RejectionReason;
@@ -20,9 +18,12 @@ import io.tidemark.node.issue.support.ReservationResult;
 import io.tidemark.node.log.LeaderTracker;
 import io.tidemark.node.log.Proposal;
 import io.tidemark.node.log.Undecided;
+import io.tidemark.node.log.counter.CounterReason;
+import io.tidemark.node.log.counter.OrderedCounters;
 import io.tidemark.node.service.IdText;
 import io.tidemark.node.service.request.Problem;
 import io.tidemark.node.service.request.RequestContext;
+import io.tidemark.node.service.request.RequestProgress.Wait;
 import io.tidemark.node.service.request.Result;
 import java.util.List;
 import java.util.Objects;
@@ -134,9 +135,9 @@ public final class DirectIncrement implements IdGenerator {
       attempt = null;
       Proposal proposal = leader.awaitUntil(current.result(), deadlineNanos);
       ReservationResult.countIfLost(context, proposal, count);
- if (proposal == null) {
- break;
- }
+      if (proposal == null) {
+        break;
+      }
       Consumer<IdText> writer = writerOf(current, proposal);
       if (writer != null) {
         IdText text = new IdText();
@@ -230,7 +231,10 @@ public final class DirectIncrement implements IdGenerator {
     context.metrics().replenished(Kind.SEQUENCE, nanos, true);
     context.metrics().waited(Kind.SEQUENCE, nanos);
     context.metrics().issued(Kind.SEQUENCE, count);
- context.metrics().counterServed(OrderedCounters.cover(sequence()) ? CounterReason.QUIET : CounterReason.RULE, 1);
+    context
+        .metrics()
+        .counterServed(
+            OrderedCounters.cover(sequence()) ? CounterReason.QUIET : CounterReason.RULE, 1);
     return text ->
         context
             .printing()
@@ -244,6 +248,11 @@ public final class DirectIncrement implements IdGenerator {
 
   private SequenceRule sequence() {
     return Objects.requireNonNull(rule.sequence());
+  }
+
+  @Override
+  public Wait waitsFor() {
+    return Wait.LOG;
   }
 
   @Override

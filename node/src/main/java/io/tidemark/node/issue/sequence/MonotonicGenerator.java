@@ -1,6 +1,4 @@
 package io.tidemark.node.issue.sequence;
-import io.tidemark.core.value.SkipCause;
-import io.tidemark.node.log.counter.CounterReason;
 
 import io.tidemark.core.command.Outcome;
 import io.tidemark.core.command.RejectionReason;
@@ -10,6 +8,7 @@ import io.tidemark.core.namespace.NamespaceRecord;
 import io.tidemark.core.namespace.SequenceRule;
 import io.tidemark.core.value.IdRange;
 import io.tidemark.core.value.PeriodLabel;
+import io.tidemark.core.value.SkipCause;
 import io.tidemark.node.issue.period.PeriodCalendar;
 import io.tidemark.node.issue.period.PeriodSpan;
 import io.tidemark.node.issue.sequence.MonotonicRequests.Assigned;
@@ -22,11 +21,13 @@ import io.tidemark.node.issue.support.Replenishment;
 import io.tidemark.node.issue.support.ReservationResult;
 import io.tidemark.node.issue.support.SequencePrinter;
 import io.tidemark.node.log.Proposal;
+import io.tidemark.node.log.counter.CounterReason;
 import io.tidemark.node.log.counter.CounterRequest.Take;
 import io.tidemark.node.log.counter.CounterValues;
 import io.tidemark.node.log.counter.OrderedCounters;
 import io.tidemark.node.service.IdText;
 import io.tidemark.node.service.request.Problem;
+import io.tidemark.node.service.request.RequestProgress.Wait;
 import io.tidemark.node.service.request.Result;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -64,7 +65,7 @@ public final class MonotonicGenerator implements IdGenerator {
   private volatile boolean dropped;
   private volatile boolean stale;
   private volatile long askLeaderFromNanos;
- private volatile CounterReason declinedFor = CounterReason.NO_RESPONSE;
+  private volatile CounterReason declinedFor = CounterReason.NO_RESPONSE;
 
   /** The last line known to be exhausted. An exhausted line stays exhausted. */
   private volatile @Nullable PeriodLabel usedUp;
@@ -182,6 +183,11 @@ public final class MonotonicGenerator implements IdGenerator {
   }
 
   @Override
+  public Wait waitsFor() {
+    return Wait.LEADER;
+  }
+
+  @Override
   public long remaining() {
     return 0;
   }
@@ -280,7 +286,8 @@ public final class MonotonicGenerator implements IdGenerator {
         });
   }
 
-  private CompletableFuture<ReservationResult> propose(PeriodSpan span, Group group, CounterReason reason) {
+  private CompletableFuture<ReservationResult> propose(
+      PeriodSpan span, Group group, CounterReason reason) {
     return line.propose(span, group).thenApply(proposal -> conclude(proposal, span, group, reason));
   }
 
@@ -298,11 +305,12 @@ public final class MonotonicGenerator implements IdGenerator {
       usedUp = span.label();
     }
     context.metrics().counterServed(reason, group.requests().size());
- skipped(SkipCause.DROPPED, requests.assign(group, span, range));
+    skipped(SkipCause.DROPPED, requests.assign(group, span, range));
     return new ReservationResult.Held();
   }
 
-  private ReservationResult conclude(Proposal proposal, PeriodSpan span, Group group, CounterReason reason) {
+  private ReservationResult conclude(
+      Proposal proposal, PeriodSpan span, Group group, CounterReason reason) {
     if (proposal instanceof Proposal.Decided(_, LineOutcome.RangeReserved reserved, long time)) {
       return assign(span, group, reserved.range(), time, reason);
     }
@@ -322,9 +330,9 @@ public final class MonotonicGenerator implements IdGenerator {
       return new ReservationResult.Held();
     }
     if (proposal instanceof Proposal.Unknown) {
- skipped(SkipCause.LOST_RESPONSE, group.count());
- }
- stale |= ReservationResult.isStale(proposal);
+      skipped(SkipCause.LOST_RESPONSE, group.count());
+    }
+    stale |= ReservationResult.isStale(proposal);
     requests.putBack(group);
     return ReservationResult.without(proposal);
   }

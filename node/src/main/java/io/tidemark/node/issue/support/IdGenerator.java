@@ -2,6 +2,7 @@ package io.tidemark.node.issue.support;
 
 import io.tidemark.core.namespace.Kind;
 import io.tidemark.node.service.IdText;
+import io.tidemark.node.service.request.RequestProgress.Wait;
 import io.tidemark.node.service.request.Result;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -73,6 +74,11 @@ public interface IdGenerator {
   /** Returns the first time that the IDs can't represent, in Unix milliseconds. */
   default long endMillis() {
     return Long.MAX_VALUE;
+  }
+
+  /** Returns what a request waits for if it isn't served from memory. */
+  default Wait waitsFor() {
+    return Wait.RESERVATION;
   }
 
   /** Returns whether dropping this generator would lose no values. */

@@ -1,8 +1,8 @@
 package io.tidemark.node.issue.support;
-import io.tidemark.core.value.SkipCause;
-import io.tidemark.node.log.counter.CounterReason;
 
 import io.tidemark.core.namespace.Kind;
+import io.tidemark.core.value.SkipCause;
+import io.tidemark.node.log.counter.CounterReason;
 
 /**
  * Port: the metrics of generators. Implementations must be thread-safe and fast, because they are
@@ -33,5 +33,5 @@ public interface IssuingMetrics {
   void waited(Kind kind, long nanos);
 
   /** Records the duration of a request that needed a log entry of its own. */
-  default void committed(long nanos) {}
+  default void committed(Kind kind, long nanos, boolean replayed) {}
 }

@@ -3,12 +3,14 @@ package io.tidemark.node.issuer.feed;
 import io.tidemark.clock.Ticker;
 import io.tidemark.core.value.NodeName;
 import io.tidemark.node.cluster.peer.NodeTraffic;
+import io.tidemark.node.cluster.peer.RecentTraffic;
 import io.tidemark.node.cluster.peer.TrafficCounts;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 
 /** The latest counters of the issuers that watch this voter. Thread-safe. */
 final class IssuerTraffic {
@@ -18,6 +20,8 @@ final class IssuerTraffic {
 
   /** Leaves room for a later release to have more buckets. */
   private static final int BUCKETS_MAX = 64;
+
+  private static final int NAME_LENGTH_MAX = 1_024;
 
   private final Ticker ticker;
   private final Map<Long, Report> byIncarnation = new ConcurrentHashMap<>();
@@ -34,10 +38,25 @@ final class IssuerTraffic {
     if (waits == null || waits.size() > BUCKETS_MAX || waits.stream().anyMatch(Objects::isNull)) {
       return;
     }
+    RecentTraffic recent = counts.recent();
+    if (recent != null && !(isValid(recent.namespaces()) && isValid(recent.principals()))) {
+      return;
+    }
     NodeTraffic traffic = new NodeTraffic(name.value(), NodeTraffic.ISSUER, incarnation, counts);
     if (byIncarnation.put(incarnation, new Report(traffic, ticker.nanos())) == null) {
       removeSilent();
     }
+  }
+
+  private static boolean isValid(@Nullable List<RecentTraffic.Share> shares) {
+    return shares != null
+        && shares.size() <= RecentTraffic.SHARES_MAX
+        && shares.stream()
+            .allMatch(share -> share != null && isValid(share.tenant()) && isValid(share.name()));
+  }
+
+  private static boolean isValid(@Nullable String name) {
+    return name != null && name.length() <= NAME_LENGTH_MAX;
   }
 
   List<NodeTraffic> latest() {

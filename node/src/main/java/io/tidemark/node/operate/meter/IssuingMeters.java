@@ -1,20 +1,20 @@
 package io.tidemark.node.operate.meter;
-import io.tidemark.core.value.SkipCause;
-import io.tidemark.node.log.counter.CounterReason;
-import java.util.Objects;
 
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Timer;
 import io.tidemark.core.namespace.Kind;
+import io.tidemark.core.value.SkipCause;
 import io.tidemark.node.cluster.peer.TrafficCounts;
 import io.tidemark.node.issue.support.IssuingMetrics;
+import io.tidemark.node.log.counter.CounterReason;
 import io.tidemark.node.service.request.Problem;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.LongAdder;
 
@@ -26,8 +26,8 @@ public final class IssuingMeters implements IssuingMetrics {
 
   private final WaitHistogram waits = new WaitHistogram();
   private final SkipMeters skips;
- private final Map<CounterReason, Counter> counterRequests = new EnumMap<>(CounterReason.class);
- private final LongAdder errors = new LongAdder();
+  private final Map<CounterReason, Counter> counterRequests = new EnumMap<>(CounterReason.class);
+  private final LongAdder errors = new LongAdder();
   private final FailureStreak failures = new FailureStreak();
   private final Map<Kind, IssuedTally> issued = new EnumMap<>(Kind.class);
   private final Map<Kind, Timer> granted = new EnumMap<>(Kind.class);
@@ -39,9 +39,11 @@ public final class IssuingMeters implements IssuingMetrics {
   public IssuingMeters(MeterRegistry registry) {
     skips = new SkipMeters(registry);
     for (CounterReason reason : CounterReason.values()) {
-      counterRequests.put(reason,
+      counterRequests.put(
+          reason,
           Counter.builder("tidemark.counter.requests")
-              .description("Requests for monotonic numbers and timestamps, from memory or through the log")
+              .description(
+                  "Requests for monotonic numbers and timestamps, from memory or through the log")
               .tag("path", reason == CounterReason.HELD ? "memory" : "log")
               .tag("reason", reason.name().toLowerCase(Locale.ROOT))
               .register(registry));
@@ -59,7 +61,7 @@ public final class IssuingMeters implements IssuingMetrics {
       waited.put(
           kind,
           Timer.builder("tidemark.request.wait")
-              .description("Time that requests waited for a reservation")
+              .description("Time that requests waited for a reservation, the leader or the log")
               .tag("kind", name)
               .register(registry));
       clockRefused.put(
@@ -117,8 +119,11 @@ public final class IssuingMeters implements IssuingMetrics {
   }
 
   @Override
-  public void committed(long nanos) {
-    waits.add(nanos);
+  public void committed(Kind kind, long nanos, boolean replayed) {
+    of(waited, kind).record(nanos, TimeUnit.NANOSECONDS);
+    if (!replayed) {
+      waits.add(nanos);
+    }
   }
 
   /** Records a request that failed for a reason on the server. */

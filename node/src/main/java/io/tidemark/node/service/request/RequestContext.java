@@ -10,14 +10,19 @@ import io.tidemark.core.value.TenantId;
  *     own work, and for requests that are served from memory
  * @param dryRun whether its commands are only tried on this node's state
  * @param running its deadline, its client and its turn on the CPU
+ * @param progress where a request for IDs waits
  */
 public record RequestContext(
-    Caller caller, String requestId, boolean dryRun, RunningRequest running) {
+    Caller caller,
+    String requestId,
+    boolean dryRun,
+    RunningRequest running,
+    RequestProgress progress) {
 
   private static final RequestContext NODE = ofNode(TenantId.DEFAULT);
 
   public RequestContext(Caller caller, String requestId) {
-    this(caller, requestId, false, RunningRequest.NONE);
+    this(caller, requestId, false, RunningRequest.NONE, RequestProgress.NONE);
   }
 
   /** Creates a context for an unrestricted caller that has only a name. */
@@ -47,16 +52,21 @@ public record RequestContext(
 
   /** Returns a copy with a request id. */
   public RequestContext named(String id) {
-    return new RequestContext(caller, id, dryRun, running);
+    return new RequestContext(caller, id, dryRun, running, progress);
   }
 
   /** Returns a copy with another caller. */
   public RequestContext by(Caller other) {
-    return new RequestContext(other, requestId, dryRun, running);
+    return new RequestContext(other, requestId, dryRun, running, progress);
   }
 
   /** Returns a copy for a request that may wait. */
   public RequestContext in(RunningRequest request) {
-    return new RequestContext(caller, requestId, dryRun, request);
+    return new RequestContext(caller, requestId, dryRun, request, progress);
+  }
+
+  /** Returns a copy whose waits are recorded. */
+  public RequestContext reportingTo(RequestProgress other) {
+    return new RequestContext(caller, requestId, dryRun, running, other);
   }
 }

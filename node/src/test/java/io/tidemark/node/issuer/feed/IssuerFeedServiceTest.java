@@ -24,6 +24,7 @@ import io.tidemark.core.value.Precondition;
 import io.tidemark.core.value.TenantId;
 import io.tidemark.node.cluster.exchange.IssuerPoll;
 import io.tidemark.node.cluster.exchange.IssuerWatch;
+import io.tidemark.node.cluster.peer.RecentTraffic;
 import io.tidemark.node.cluster.peer.TrafficCounts;
 import io.tidemark.node.log.ReplicatedLog;
 import io.tidemark.node.log.Submission;
@@ -183,6 +184,11 @@ final class IssuerFeedServiceTest {
     report(null);
     report(Arrays.asList(bucket, null));
     report(Collections.nCopies(1_000, bucket));
+    report(List.of(bucket), new RecentTraffic(List.of(), null));
+    report(
+        List.of(bucket),
+        new RecentTraffic(
+            List.of(new RecentTraffic.Share("default", null, 1, 1, 0, 1, 0, 0)), List.of()));
     assertEquals(List.of(), voter.service.traffic());
 
     report(List.of(bucket));
@@ -190,7 +196,11 @@ final class IssuerFeedServiceTest {
   }
 
   private void report(List<TrafficCounts.Bucket> waits) {
-    TrafficCounts counts = new TrafficCounts(1, 1, 1, 0L, waits, null);
+    report(waits, null);
+  }
+
+  private void report(List<TrafficCounts.Bucket> waits, RecentTraffic recent) {
+    TrafficCounts counts = new TrafficCounts(1, 1, 1, 0L, waits, null, recent);
     voter.service.watch(new IssuerWatch.Request(own, NONCE, 0, 0, List.of(), counts)).join();
   }
 }

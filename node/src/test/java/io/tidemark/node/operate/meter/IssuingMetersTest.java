@@ -53,14 +53,14 @@ final class IssuingMetersTest {
       meters.issued(Kind.SEQUENCE, 1);
     }
     meters.waited(Kind.SEQUENCE, 1_000_000);
-    meters.committed(1_000_001);
-    meters.committed(60_000_000_000L);
+    meters.committed(Kind.SEQUENCE, 1_000_001, false);
+    meters.committed(Kind.SEQUENCE, 60_000_000_000L, false);
 
     assertEquals(
         List.of(2L, 2L, 3L, 4L, 4L, 5L),
         Stream.of("0", "500", "1000", "2500", "2500000", "null").map(buckets()::get).toList());
 
-    meters.committed(1);
+    meters.committed(Kind.SEQUENCE, 1, false);
     assertEquals(2, buckets().get("0"), "a counter must not decrease");
   }
 
