@@ -25,6 +25,7 @@ const ACTION_GROUPS = [
   'document',
   'ids',
   'key',
+  'leader',
   'lease',
   'namespace',
   'node',

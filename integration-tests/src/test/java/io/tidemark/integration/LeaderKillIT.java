@@ -9,8 +9,9 @@ import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import tools.jackson.databind.json.JsonMapper;
 
-/** Killing the leader under load fails no request on the other nodes. */
+/** Killing the leader under load fails no request on the other nodes, and is reported. */
 @ExtendWith(ClusterLogs.class)
 final class LeaderKillIT {
   private static final double NEW_RESERVATIONS_MILLIS_MAX = 5_000;
@@ -53,6 +54,28 @@ final class LeaderKillIT {
     cluster.start(leader);
     leader.awaitReady(RealCluster.PATIENCE);
     assertTrue(leader.generate(IdKind.SEQUENCE.one()).ok());
+
+    awaitChange(survivors.get(0), "from", leader, "election");
+    RealNode next = cluster.others(cluster.awaitLeader()).getFirst();
+    cluster.transferLeadership(next);
+    awaitChange(next, "to", next, "operator");
+  }
+
+  /** Waits for a change of leader in the audit log, and in the node's own log. */
+  private static void awaitChange(RealNode node, String field, RealNode leader, String cause) {
+    node.await(
+        RealCluster.PATIENCE,
+        "reporting a change of leader %s %s".formatted(field, leader),
+        () ->
+            node.get("/v1/events?action=leader.changed")
+                .body()
+                .lines()
+                .map(JsonMapper.shared()::readTree)
+                .filter(event -> event.path(field).asString("").equals(leader.name()))
+                .filter(event -> event.path("cause").asString("").equals(cause))
+                .map(event ->
+                    "in term %s, cause: %s".formatted(event.path("term").asString(), cause))
+                .anyMatch(node.logText()::contains));
   }
 
   /** Every ID in mode monotonic needs a leader that a majority confirmed after the request. */

@@ -65,7 +65,7 @@ public final class Serving implements IdIssuing {
   private final Ticker ticker;
   private final ScheduledExecutorService scheduler;
   private final AppliedWatch applied;
- private final SkipWatch skips;
+  private final SkipWatch skips;
   private final LocalMember member;
   private final EncryptionComponents encryption;
   private final ServingComponents parts;
@@ -90,7 +90,7 @@ public final class Serving implements IdIssuing {
     this.heldTime = new HeldTimeWatch(member);
     this.encryption = encryption;
     this.parts = new ServingComponents(config, member, encryption, applied, environment, scheduler);
- this.skips = new SkipWatch(config, member, parts.issuance.skips(), Thread::startVirtualThread);
+    this.skips = new SkipWatch(config, member, parts.issuance.skips(), Thread::startVirtualThread);
   }
 
   /** Returns all services other than ID generation. */
@@ -244,7 +244,7 @@ public final class Serving implements IdIssuing {
       parts.proposer.awaitQuiet(millisMax);
     }
     parts.proposer.close();
- skips.recordStop();
+    skips.recordStop();
     parts.scans.awaitIdle();
     return quiet;
   }
@@ -275,8 +275,8 @@ public final class Serving implements IdIssuing {
             member.read(View::cluster), this::liveNamespace, parts.shares, parts.disk);
     OwnIncarnation own = new OwnIncarnation(name, number, faults);
     applied.startNotifying(opened, parts.clockReports, own, skips);
- skips.start(number);
- Recurring.run(scheduler, "count what issuers skipped", SkipWatch.POLL_MILLIS, skips::poll);
+    skips.start(number);
+    Recurring.run(scheduler, "count what issuers skipped", SkipWatch.POLL_MILLIS, skips::poll);
     own.compareWith(member.read(View::cluster));
     TenantMeters tenants = new TenantMeters(registry, parts.survey::tenants, wall, ticker);
     Recurring.run(
@@ -323,7 +323,7 @@ public final class Serving implements IdIssuing {
         () -> parts.purger.poll(Thread.ofPlatform().daemon().name("tidemark-purge")::start));
     parts.compensations.start(scheduler, registry);
     encryption.start(parts.proposer, registry);
-    member.reserveCountersWith(parts.proposer, parts.issuance.skips()::add);
+    member.proposeAsLeaderWith(parts.proposer, parts.issuance.skips()::add);
     parts.issuance.open(opened, true, scheduler);
   }
 

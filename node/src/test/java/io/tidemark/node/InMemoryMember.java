@@ -1,6 +1,4 @@
 package io.tidemark.node;
-import io.tidemark.core.value.SkipCause;
-import java.util.function.ObjLongConsumer;
 
 import io.tidemark.clock.Ticker;
 import io.tidemark.core.access.RootKey;
@@ -10,6 +8,7 @@ import io.tidemark.core.command.Entry;
 import io.tidemark.core.state.Store;
 import io.tidemark.core.state.View;
 import io.tidemark.core.value.NodeName;
+import io.tidemark.core.value.SkipCause;
 import io.tidemark.node.cluster.member.LocalMember;
 import io.tidemark.node.cluster.peer.FakePeers;
 import io.tidemark.node.cluster.peer.MemberChange;
@@ -36,6 +35,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.ObjLongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /** A member whose log and state are in memory, and whose peers a test scripts. */
@@ -152,8 +152,8 @@ public final class InMemoryMember implements LocalMember {
   }
 
   @Override
-  public void reserveCountersWith(Proposer proposer, ObjLongConsumer<SkipCause> skips) {
- counters.reportSkipsTo(skips);
+  public void proposeAsLeaderWith(Proposer proposer, ObjLongConsumer<SkipCause> skips) {
+    counters.reportSkipsTo(skips);
     counters.reserveWith(proposer);
   }
 

@@ -12,9 +12,11 @@ import io.tidemark.core.event.EventCommand.DeniedRequests;
 import io.tidemark.core.event.EventCommand.ErasePerson;
 import io.tidemark.core.event.EventCommand.RecordBackup;
 import io.tidemark.core.event.EventCommand.RecordDenials;
+import io.tidemark.core.event.EventCommand.RecordLeader;
 import io.tidemark.core.event.EventCommand.RecordPlaintextBackup;
 import io.tidemark.core.event.EventOutcome.Recorded;
 import io.tidemark.core.event.EventRecord;
+import io.tidemark.core.event.LeaderRecord;
 import io.tidemark.core.event.PersonRecord;
 import io.tidemark.core.line.ReservedKey;
 import io.tidemark.core.line.ReservedRecord;
@@ -77,6 +79,16 @@ final class EventEncoding {
                   f.text(PersonRecord::principal),
                   f.ifPresent(ValueEncoding.TENANT, PersonRecord::tenant))));
 
+  static final TableEncoding<OneRow, LeaderRecord> LEADER =
+      new TableEncoding<>(
+          LeaderRecord.TABLE,
+          RowKeys.ONE_ROW,
+          versioned(f ->
+              new LeaderRecord(
+                  f.number(LeaderRecord::epoch),
+                  f.number(LeaderRecord::term),
+                  f.field(ValueEncoding.NODE, LeaderRecord::node))));
+
   private EventEncoding() {}
 
   static void addCommands(Union<Command> union) {
@@ -87,6 +99,14 @@ final class EventEncoding {
         "tell_refusals",
         RecordDenials.class,
         f -> new RecordDenials(f.list(DENIED, RecordDenials::refusals)));
+    union.add(
+        "record_leader",
+        RecordLeader.class,
+        f ->
+            new RecordLeader(
+                f.field(ValueEncoding.NODE, RecordLeader::leader),
+                f.number(RecordLeader::term),
+                f.text(RecordLeader::cause)));
   }
 
   static void addOutcomes(Union<Outcome> union) {

@@ -73,7 +73,8 @@ public final class Schema {
               TenantEncoding.USAGE,
               TokenEncoding.KEYS_BY_TENANT,
               LimitEncoding.SPELLINGS,
-              SeriesEncoding.UNPRINTED));
+              SeriesEncoding.UNPRINTED,
+              EventEncoding.LEADER));
 
   private static final int ABSENT = -1;
 

@@ -3,11 +3,13 @@ package io.tidemark.encoding;
 import io.tidemark.core.command.Command;
 import io.tidemark.core.event.EventCommand;
 import io.tidemark.core.event.EventRecord;
+import io.tidemark.core.event.LeaderRecord;
 import io.tidemark.core.event.PersonRecord;
 import io.tidemark.core.line.LineKey;
 import io.tidemark.core.line.ReservedKey;
 import io.tidemark.core.line.ReservedRecord;
 import io.tidemark.core.state.EventHead;
+import io.tidemark.core.value.NodeName;
 import io.tidemark.core.value.PeriodLabel;
 import java.util.List;
 
@@ -18,6 +20,7 @@ final class EventSamples {
       new EventRecord(Samples.TENANT, 1_800_000_000_000L, "{\"id\":\"c-42\",\"prev\":\"00\"}");
   static final EventHead HEAD =
       new EventHead(43, "ab".repeat(32), 7, 1_790_000_000_000L, 12_345, 1_800_000_000_000L);
+  static final LeaderRecord LEADER = new LeaderRecord(2, 7, new NodeName("n2"));
   static final ReservedKey RESERVED_KEY =
       new ReservedKey(
           30_000_000, new LineKey(Samples.TENANT, 9, new PeriodLabel("2026-12")), "key:3fa9");
@@ -31,6 +34,7 @@ final class EventSamples {
     return List.of(
         new EventCommand.RecordBackup(),
         new EventCommand.RecordPlaintextBackup(),
+        new EventCommand.RecordLeader(LEADER.node(), 7, "drained"),
         new EventCommand.ErasePerson(PERSON_NAME),
         new EventCommand.RecordDenials(
             List.of(

@@ -515,6 +515,7 @@ final class GoldenFilesTest {
                 RejectionReason.PERSON_NOT_FOUND, RejectionReason.PERSON_NOT_FOUND)));
     addRow(goldens, EventEncoding.EVENTS, 42L, EventSamples.EVENT);
     addRow(goldens, EventEncoding.HEAD, OneRow.KEY, EventSamples.HEAD);
+    addRow(goldens, EventEncoding.LEADER, OneRow.KEY, EventSamples.LEADER);
     addRow(goldens, EventEncoding.RESERVED, EventSamples.RESERVED_KEY, EventSamples.RESERVED);
     addRow(goldens, EventEncoding.PERSONS, EventSamples.PERSON_NAME, EventSamples.PERSON);
   }

@@ -125,6 +125,11 @@ final class NodeSteps {
     };
   }
 
+  static Step recordLeader() {
+    Command event = new EventCommand.RecordLeader(new NodeName("n1"), 1, "election");
+    return client -> client.propose(client.context(TenantId.DEFAULT), event);
+  }
+
   static Step backup(Dice dice) {
     Command event =
         dice.pick(new EventCommand.RecordBackup(), new EventCommand.RecordPlaintextBackup());

@@ -348,7 +348,7 @@ final class ScriptWriter {
         dice.pick(
             NodeSteps.pass(dice),
             NodeSteps.pass(dice),
-            NodeSteps.restart(dice),
+            Step.of(NodeSteps.restart(dice), NodeSteps.recordLeader()),
             NodeSteps.upgrade(),
             NodeSteps.backup(dice),
             NodeSteps.restore(dice),

@@ -2,8 +2,10 @@ package io.tidemark.core.event;
 
 import io.tidemark.core.command.Command;
 import io.tidemark.core.value.FeatureLevel;
+import io.tidemark.core.value.NodeName;
 import io.tidemark.core.value.TenantId;
 import java.util.List;
+import java.util.regex.Pattern;
 
 /** Commands on the audit log, decided by {@link EventRules}. */
 public sealed interface EventCommand extends Command {
@@ -21,6 +23,25 @@ public sealed interface EventCommand extends Command {
     @Override
     public int featureLevel() {
       return FeatureLevel.ENCRYPTION;
+    }
+  }
+
+  /**
+   * Records the leader of a term, unless that term or a later one is recorded already.
+   *
+   * @param cause why its predecessor's leadership ended
+   */
+  record RecordLeader(NodeName leader, long term, String cause) implements EventCommand {
+    private static final Pattern CAUSE = Pattern.compile("[a-z_]{1,32}");
+
+    /** Returns whether the text is a code. Later versions may know more causes. */
+    public static boolean isCause(String text) {
+      return CAUSE.matcher(text).matches();
+    }
+
+    @Override
+    public int featureLevel() {
+      return FeatureLevel.LEADER_EVENTS;
     }
   }
 

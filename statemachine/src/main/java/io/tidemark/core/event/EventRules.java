@@ -6,6 +6,7 @@ import io.tidemark.core.command.Outcome.Rejected;
 import io.tidemark.core.command.RejectionReason;
 import io.tidemark.core.event.EventChain.Actor;
 import io.tidemark.core.state.ClusterRecord;
+import io.tidemark.core.state.OneRow;
 import io.tidemark.core.state.Transition;
 import io.tidemark.core.value.IncarnationNumber;
 import io.tidemark.core.value.Membership;
@@ -44,6 +45,16 @@ public final class EventRules {
           when c.refusals().size() > EventCommand.RecordDenials.GROUPS_MAX -> {
         return Rejected.of(RejectionReason.BAD_COMMAND, "too many refusals at once");
       }
+      case EventCommand.RecordLeader c -> {
+        if (c.term() < 1
+            || c.term() > transition.position().term()
+            || !EventCommand.RecordLeader.isCause(c.cause())) {
+          return Rejected.of(
+              RejectionReason.BAD_COMMAND,
+              "a leader needs a term that has begun, and a code as its cause");
+        }
+        elected(transition, actor, c);
+      }
       case EventCommand.ErasePerson c -> {
         if (!PersonRecord.isName(c.name())
             || transition.view().table(PersonRecord.TABLE).get(c.name()) == null) {
@@ -58,6 +69,34 @@ public final class EventRules {
           c.refusals().forEach(refusal -> refused(transition, envelope, actor, refusal));
     }
     return new EventOutcome.Recorded();
+  }
+
+  /**
+   * The first leader after a formation, a restore or the upgrade replaces none, and has no event.
+   */
+  private static void elected(Transition transition, Actor actor, EventCommand.RecordLeader next) {
+    LeaderRecord former = LeaderRecord.of(transition.view());
+    if (former != null && next.term() <= former.term()) {
+      return;
+    }
+    transition.put(
+        LeaderRecord.TABLE,
+        OneRow.KEY,
+        new LeaderRecord(transition.cluster().epoch(), next.term(), next.leader()));
+    if (former != null) {
+      EventText facts =
+          new EventText()
+              .put("from", former.node().value())
+              .put("to", next.leader().value())
+              .put("term", next.term())
+              .put("cause", next.cause());
+      EventChain.add(
+          transition,
+          new Actor(TenantId.DEFAULT, CLUSTER, "", actor.clockMillis()),
+          "leader.changed",
+          next.leader().value(),
+          facts);
+    }
   }
 
   private static void refused(

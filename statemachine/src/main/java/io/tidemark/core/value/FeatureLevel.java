@@ -303,6 +303,9 @@ public final class FeatureLevel {
   /** Enables the changed fields in events, and ignoring a write that changes nothing. */
   public static final int DESCRIBED_CHANGES = 14;
 
+  /** Enables audit events for changes of leader. */
+  public static final int LEADER_EVENTS = 14;
+
   /**
    * The lowest level at which a node serves: that of the previous release. Only the core must know
    * the levels below it, to replay old logs.

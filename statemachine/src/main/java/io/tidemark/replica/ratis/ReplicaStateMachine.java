@@ -34,6 +34,7 @@ import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
+import java.util.function.ObjLongConsumer;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.proto.RaftProtos.RaftConfigurationProto;
 import org.apache.ratis.proto.RaftProtos.RoleInfoProto;
@@ -76,6 +77,7 @@ public final class ReplicaStateMachine extends BaseStateMachine {
   private volatile DurableFiles.Fsync directoryFsync = DurableFiles::fsyncDirectory;
   private volatile @Nullable DurableVote vote;
   private volatile RaftServer.@Nullable Division division;
+  private volatile ObjLongConsumer<NodeName> elections = (_, _) -> {};
   private volatile boolean closeExpected;
   private volatile @Nullable Thread loader;
 
@@ -180,6 +182,14 @@ public final class ReplicaStateMachine extends BaseStateMachine {
   /** Returns the side of checkpoint transfers that this member uses as follower. */
   public CheckpointReceiver checkpointReceiver() {
     return replica.receiver();
+  }
+
+  /**
+   * Reports every leader that this member learns of, with its term. Call this before Ratis starts.
+   * The listener runs under Ratis' lock, and must not block.
+   */
+  public void reportElectionsTo(ObjLongConsumer<NodeName> listener) {
+    elections = listener;
   }
 
   /** Announces a deliberate shutdown, so that closing the server is not treated as a fault. */
@@ -459,6 +469,8 @@ public final class ReplicaStateMachine extends BaseStateMachine {
   public void notifyLeaderChanged(RaftGroupMemberId groupMemberId, RaftPeerId newLeaderId) {
     Objects.requireNonNull(vote).confirmLeader(groupMemberId.getPeerId(), newLeaderId);
     PeerRoutes.leaderKnown(Objects.requireNonNull(division));
+    elections.accept(
+        nodeOf(newLeaderId), Objects.requireNonNull(division).getInfo().getCurrentTerm());
     events.leaderChanged(nodeOf(newLeaderId));
   }
 

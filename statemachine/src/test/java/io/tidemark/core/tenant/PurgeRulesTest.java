@@ -54,7 +54,7 @@ final class PurgeRulesTest extends TenantScenario {
       Map.of(
           "they have no rows of tenants",
               "incarnations workers access signing_keys answer_count age event_head limits"
-                  + " encryption issuers issuer_pace archive time_step second_spellings",
+                  + " encryption issuers issuer_pace archive time_step second_spellings leader",
           "a deleted tenant has no rows in them",
               "tenants keys keys_by_tenant compensation_turns compensations_dead",
           "the purge deletes them when it begins, or with their objects",

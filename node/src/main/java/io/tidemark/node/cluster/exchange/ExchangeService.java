@@ -84,6 +84,7 @@ public final class ExchangeService {
     addMethod(builder, PeerRpc.READ_INDEX, exchange);
     addMethod(builder, PeerRpc.APPLIED, exchange);
     addMethod(builder, PeerRpc.HAND_OVER, exchange);
+    addMethod(builder, PeerRpc.GIVE_WAY, exchange);
     addMethod(builder, PeerRpc.ADMIT, exchange);
     addMethod(builder, PeerRpc.CHANGE_MEMBERS, exchange);
     addMethod(builder, PeerRpc.DISMISS, exchange);

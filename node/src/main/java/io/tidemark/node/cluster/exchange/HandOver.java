@@ -19,4 +19,9 @@ public final class HandOver {
    * @param detail the reason for a failure; otherwise empty
    */
   public record Response(@Nullable String leader, String detail) {}
+
+  /**
+   * Tells a member why the leader of a term is giving way. The response is whether it took note.
+   */
+  public record Notice(String clusterId, long term, String cause) {}
 }

@@ -22,6 +22,10 @@ public interface PeerExchange {
 
   CompletableFuture<HandOver.Response> handOver(HandOver.Request request);
 
+  default CompletableFuture<Boolean> giveWay(HandOver.Notice notice) {
+    return CompletableFuture.completedFuture(false);
+  }
+
   CompletableFuture<Admit.Response> admit(Admit.Request request);
 
   CompletableFuture<ChangeMembers.Response> changeMembers(ChangeMembers.Request request);

@@ -53,6 +53,9 @@ public final class PeerRpc<Q, A> {
       new PeerRpc<>(
           "HandOver", HandOver.Request.class, HandOver.Response.class, PeerExchange::handOver);
 
+  public static final PeerRpc<HandOver.Notice, Boolean> GIVE_WAY =
+      new PeerRpc<>("GiveWay", HandOver.Notice.class, Boolean.class, PeerExchange::giveWay);
+
   public static final PeerRpc<Admit.Request, Admit.Response> ADMIT =
       new PeerRpc<>("Admit", Admit.Request.class, Admit.Response.class, PeerExchange::admit);
 

@@ -68,6 +68,9 @@ public final class LeadershipService implements DrainListener {
     /** Requests another voter's status. One that doesn't respond within a second is down. */
     CompletableFuture<MemberStatus> status(NodeName voter);
 
+    /** Tells the voters in the background why the leader of a term is giving way. */
+    void announce(long term, Reason reason);
+
     /** Transfers leadership in the background. */
     void transferTo(NodeName successor, long timeoutMillis);
   }
@@ -114,11 +117,13 @@ public final class LeadershipService implements DrainListener {
       case Action.Probe probe -> leading.probes.start(probe);
       case Action.Transfer(Reason reason, NodeName successor, long timeoutMillis) -> {
         begin(reason, "hands over to " + successor);
+        parts.cluster().announce(leading.term, reason);
         parts.cluster().transferTo(successor, timeoutMillis);
       }
       case Action.Resign(Reason reason, boolean continued) -> {
         if (!continued) {
           begin(reason, "resigns");
+          parts.cluster().announce(leading.term, reason);
         }
         raft.resign(leading.term);
       }

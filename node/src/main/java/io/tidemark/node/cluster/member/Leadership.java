@@ -5,8 +5,12 @@ import io.tidemark.node.cluster.exchange.ExchangeClient;
 import io.tidemark.node.cluster.exchange.HandOver;
 import io.tidemark.node.cluster.exchange.PeerRpc;
 import io.tidemark.node.cluster.leadership.LeadershipService;
+import io.tidemark.node.cluster.watch.LeaderHistory;
 import io.tidemark.node.config.HostPort;
 import io.tidemark.node.support.failure.Causes;
+import java.util.HashMap;
+import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -17,14 +21,33 @@ import org.jspecify.annotations.Nullable;
 /** Transfers leadership from one voter to another. Thread-safe; never blocks. */
 final class Leadership {
 
+  private static final long NOTICE_MILLIS_MAX = 500;
+
+  /** Why a transfer is requested. The names appear in audit events, in lower case. */
+  enum Cause {
+    OPERATOR,
+    SHUTDOWN,
+    REMOVED
+  }
+
   private final Division division;
   private final ExchangeClient client;
+  private final LeaderHistory history;
   private final Supplier<LeadershipService> policy;
 
-  Leadership(Division division, ExchangeClient client, Supplier<LeadershipService> policy) {
+  Leadership(
+      Division division,
+      ExchangeClient client,
+      LeaderHistory history,
+      Supplier<LeadershipService> policy) {
     this.division = division;
     this.client = client;
+    this.history = history;
     this.policy = policy;
+  }
+
+  LeaderHistory history() {
+    return history;
   }
 
   /** Sends the request to the current leader. Completes normally within the timeout. */
@@ -34,7 +57,7 @@ final class Leadership {
       return notDone("no leader is known");
     }
     if (leader.equals(division.self())) {
-      return handOverHere(to, timeoutMillis);
+      return handOverHere(to, Cause.OPERATOR, timeoutMillis);
     }
     @Nullable HostPort address = division.voters().get(leader);
     if (address == null) {
@@ -51,7 +74,8 @@ final class Leadership {
   /**
    * Transfers leadership away from this node, on request. Completes normally within the timeout.
    */
-  CompletableFuture<HandOver.Response> handOverHere(@Nullable NodeName to, long timeoutMillis) {
+  CompletableFuture<HandOver.Response> handOverHere(
+      @Nullable NodeName to, Cause cause, long timeoutMillis) {
     if (!division.self().equals(division.leader())) {
       return notLeader();
     }
@@ -63,7 +87,33 @@ final class Leadership {
       return CompletableFuture.completedFuture(done(target.get()));
     }
     policy.get().beginRequestedTransfer(target.get());
-    return transferTo(target.get(), timeoutMillis);
+    // A node that stops after the transfer must not cut off its notice.
+    CompletableFuture<Boolean> noted =
+        announce(division.term(), cause.name().toLowerCase(Locale.ROOT))
+            .getOrDefault(target.get(), CompletableFuture.completedFuture(false))
+            .completeOnTimeout(false, timeoutMillis, TimeUnit.MILLISECONDS);
+    return transferTo(target.get(), timeoutMillis).thenCombine(noted, (response, _) -> response);
+  }
+
+  /**
+   * Tells the voters why this leader is giving way, and returns whether each other one took note.
+   */
+  Map<NodeName, CompletableFuture<Boolean>> announce(long term, String cause) {
+    history.givesWay(term, cause);
+    HandOver.Notice notice = new HandOver.Notice(division.clusterId(), term, cause);
+    Map<NodeName, CompletableFuture<Boolean>> noted = new HashMap<>();
+    division
+        .voters()
+        .forEach((voter, address) -> {
+          if (!voter.equals(division.self())) {
+            noted.put(
+                voter,
+                client
+                    .call(voter, address, PeerRpc.GIVE_WAY, notice, NOTICE_MILLIS_MAX)
+                    .exceptionally(_ -> false));
+          }
+        });
+    return noted;
   }
 
   /** Completes normally within the timeout. May wait for Ratis' lock. */

@@ -3,6 +3,7 @@ package io.tidemark.node.cluster.member;
 import io.tidemark.core.value.NodeName;
 import io.tidemark.node.cluster.leadership.LeadershipService;
 import io.tidemark.node.cluster.leadership.ProgressWatch;
+import io.tidemark.node.cluster.leadership.Reason;
 import io.tidemark.node.cluster.peer.MemberHealth;
 import io.tidemark.node.cluster.peer.MemberStatus;
 import io.tidemark.node.recovery.archive.Archiver;
@@ -42,6 +43,15 @@ record LeadershipPorts(
   @Override
   public CompletableFuture<MemberStatus> status(NodeName voter) {
     return peers.statusOfVoter(voter, STATUS_MILLIS_MAX);
+  }
+
+  /** A notice must not delay the move, so it is sent from another thread. */
+  @Override
+  public void announce(long term, Reason reason) {
+    Thread.ofPlatform()
+        .daemon()
+        .name("tidemark-hand-over")
+        .start(() -> leadership.announce(term, reason.word()));
   }
 
   /**

@@ -1,9 +1,8 @@
 package io.tidemark.node.cluster.member;
-import io.tidemark.core.value.SkipCause;
-import java.util.function.ObjLongConsumer;
 
 import io.tidemark.core.access.RootKey;
 import io.tidemark.core.access.TokenIssuerName;
+import io.tidemark.core.value.SkipCause;
 import io.tidemark.node.cluster.peer.MembershipChanger;
 import io.tidemark.node.cluster.peer.Peers;
 import io.tidemark.node.log.Proposer;
@@ -15,6 +14,7 @@ import io.tidemark.replica.ratis.ReplicaStateMachine;
 import io.tidemark.snapshot.LogicalBackup;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.function.ObjLongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /** What a node's services need from the member that they run on. Thread-safe. */
@@ -35,8 +35,11 @@ public interface LocalMember extends ReplicatedLog, StateReader {
   /** Returns the way to the leader's counters. */
   OrderedCounters counters();
 
-  /** Lets this member reserve for those counters while it leads, once its process is registered. */
-  void reserveCountersWith(Proposer proposer, ObjLongConsumer<SkipCause> skips);
+  /**
+   * Lets this member reserve for those counters and record changes of leader while it leads, once
+   * its process is registered.
+   */
+  void proposeAsLeaderWith(Proposer proposer, ObjLongConsumer<SkipCause> skips);
 
   /** Returns the interface for requests to other members. */
   Peers peers();

@@ -5,6 +5,7 @@ import io.tidemark.node.cluster.read.AppliedWaits;
 import io.tidemark.node.cluster.start.RaftStorageFiles;
 import io.tidemark.node.cluster.start.SkipAgreement;
 import io.tidemark.node.cluster.start.TransportReport;
+import io.tidemark.node.cluster.watch.LeaderHistory;
 import io.tidemark.node.config.identity.Identity;
 import io.tidemark.node.recovery.archive.ArchiveFeed;
 import io.tidemark.replica.disk.SkippedEntries;
@@ -24,6 +25,7 @@ record LocalRaft(
     MemberExchange exchange,
     AppliedWaits waits,
     MembershipWatch membership,
+    LeaderHistory leaders,
     ArchiveFeed archive) {
 
   private static final Logger LOG = LoggerFactory.getLogger(LocalRaft.class);
@@ -52,6 +54,10 @@ record LocalRaft(
                 setup.directory().raft(), setup.directory().replica(), setup.identity().clusterId())
             .current());
     archive.readFrom(stateMachine::read);
+    LeaderHistory leaders =
+        new LeaderHistory(
+            setup.ports().ticker(), LoggerFactory.getLogger(LeaderHistory.class)::info);
+    stateMachine.reportElectionsTo(leaders::elected);
     MemberExchange exchange =
         new MemberExchange(
             setup.directory(),
@@ -71,7 +77,7 @@ record LocalRaft(
                 server,
                 RaftServers.groupIdOf(setup.identity()),
                 setup.identity().members().index()));
-    return new LocalRaft(server, stateMachine, exchange, waits, membership, archive);
+    return new LocalRaft(server, stateMachine, exchange, waits, membership, leaders, archive);
   }
 
   /** Converts Ratis' unchecked startup failures to an {@link IOException}. */

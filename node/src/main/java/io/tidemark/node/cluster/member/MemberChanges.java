@@ -236,7 +236,7 @@ final class MemberChanges implements MembershipChanger {
 
   /** Transfers leadership first, because a removed leader would halt before it could respond. */
   private Result leaveFirst(MemberChange change) {
-    var response = leadership.handOverHere(null, STEP_MILLIS_MAX).join();
+    var response = leadership.handOverHere(null, Leadership.Cause.REMOVED, STEP_MILLIS_MAX).join();
     return Result.notDone(
         Verdict.NO_LEADER,
         response.leader() == null

@@ -229,7 +229,20 @@ final class MemberExchange implements PeerExchange {
     }
     @Nullable String to = request.to();
     return now.leadership()
-        .handOverHere(to == null ? null : new NodeName(to), request.timeoutMillis());
+        .handOverHere(
+            to == null ? null : new NodeName(to),
+            Leadership.Cause.OPERATOR,
+            request.timeoutMillis());
+  }
+
+  @Override
+  public CompletableFuture<Boolean> giveWay(HandOver.Notice notice) {
+    Running now = running;
+    if (now == null || !notice.clusterId().equals(identity().clusterId())) {
+      return PeerExchange.super.giveWay(notice);
+    }
+    now.leadership().history().givesWay(notice.term(), notice.cause());
+    return CompletableFuture.completedFuture(true);
   }
 
   @Override

@@ -16,6 +16,8 @@ import io.tidemark.node.cluster.watch.CertificateWatch;
 import io.tidemark.node.cluster.watch.ConnectionWatch;
 import io.tidemark.node.cluster.watch.ElectionWatch;
 import io.tidemark.node.cluster.watch.FollowerWatch;
+import io.tidemark.node.cluster.watch.LeaderAudit;
+import io.tidemark.node.cluster.watch.LeaderHistory;
 import io.tidemark.node.cluster.watch.LeaderWatch;
 import io.tidemark.node.cluster.watch.PeerProgressWatch;
 import io.tidemark.node.cluster.watch.RollCall;
@@ -153,6 +155,12 @@ final class MemberWatches implements AutoCloseable {
     Recurring.run(diskTimer, "save the members' progress", PROGRESS_MILLIS, progress::save);
     Recurring.run(diskTimer, "save the sightings", PROGRESS_MILLIS, disk::saveIfPossible);
     Recurring.run(recordTimer, "record its own progress", PROGRESS_MILLIS, disk::keepRecord);
+  }
+
+  /** Starts to log and audit the changes of leader. */
+  void report(LeaderHistory history, LeaderAudit audit) {
+    Recurring.run(healthTimer, "log changes of leader", POLL_MILLIS, history::poll);
+    Recurring.run(timer, "audit changes of leader", POLL_MILLIS, audit::poll);
   }
 
   private void poll(ElectionWatch election) {

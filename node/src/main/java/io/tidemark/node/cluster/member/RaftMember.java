@@ -1,6 +1,4 @@
 package io.tidemark.node.cluster.member;
-import io.tidemark.core.value.SkipCause;
-import java.util.function.ObjLongConsumer;
 
 import io.tidemark.clock.Ticker;
 import io.tidemark.core.access.RootKey;
@@ -11,6 +9,7 @@ import io.tidemark.core.state.View;
 import io.tidemark.core.value.IncarnationNumber;
 import io.tidemark.core.value.LogPosition;
 import io.tidemark.core.value.NodeName;
+import io.tidemark.core.value.SkipCause;
 import io.tidemark.node.cluster.exchange.CounterStreams;
 import io.tidemark.node.cluster.exchange.ExchangeClient;
 import io.tidemark.node.cluster.exchange.HandOver;
@@ -33,6 +32,7 @@ import io.tidemark.node.cluster.start.PeerProgressStore;
 import io.tidemark.node.cluster.start.SecondClusterGuard;
 import io.tidemark.node.cluster.start.SkipAgreement;
 import io.tidemark.node.cluster.tls.PeerTransport;
+import io.tidemark.node.cluster.watch.LeaderAudit;
 import io.tidemark.node.config.Limit;
 import io.tidemark.node.config.identity.DataDirectory;
 import io.tidemark.node.config.identity.Identity;
@@ -56,6 +56,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.function.LongFunction;
+import java.util.function.ObjLongConsumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -80,6 +81,7 @@ public final class RaftMember implements LocalMember, AutoCloseable {
   private final RaftCounters counters;
   private final Leadership leadership;
   private final LeadershipService leadershipService;
+  private final LeaderAudit leaderAudit;
   private final MemberChanges changes;
   private final Peers peers;
   private final IssuerFeed issuers;
@@ -110,7 +112,7 @@ public final class RaftMember implements LocalMember, AutoCloseable {
         new Submitter(division, pending, gate, raft.archive().guard(), setup.ports().ticker());
     this.route = new LogRoute(division, submitter, client, pending);
     PeerHealth peerHealth = new PeerHealth();
-    this.leadership = new Leadership(division, client, this::leadershipService);
+    this.leadership = new Leadership(division, client, raft.leaders(), this::leadershipService);
     PeerSurvey survey =
         new PeerSurvey(
             division,
@@ -125,6 +127,8 @@ public final class RaftMember implements LocalMember, AutoCloseable {
     CatchUp catchUp =
         new CatchUp(raft.waits(), this::appliedIndex, division::commitIndex, division::catchUp);
     Ticker ticker = setup.ports().ticker();
+    this.leaderAudit =
+        new LeaderAudit(raft.leaders(), stateMachine::read, division::isLeaderReady, ticker);
     CounterStreams streams = new CounterStreams(client, ticker);
     this.counters = new RaftCounters(division, streams, catchUp, stateMachine::read, ticker);
     ReadIndexes indexes = counters.indexes();
@@ -216,6 +220,7 @@ public final class RaftMember implements LocalMember, AutoCloseable {
       RaftMember member = new RaftMember(setup, raft);
       member.watches.start(
           member.pending, member.counters, member.leadershipService, member.archiver);
+      member.watches.report(raft.leaders(), member.leaderAudit);
       started = true;
       return member;
     } finally {
@@ -381,9 +386,10 @@ public final class RaftMember implements LocalMember, AutoCloseable {
   }
 
   @Override
-  public void reserveCountersWith(Proposer proposer, ObjLongConsumer<SkipCause> skips) {
- counters.held().reportSkipsTo(skips);
+  public void proposeAsLeaderWith(Proposer proposer, ObjLongConsumer<SkipCause> skips) {
+    counters.held().reportSkipsTo(skips);
     counters.held().reserveWith(proposer);
+    leaderAudit.proposeWith(proposer);
   }
 
   @Override
@@ -417,7 +423,7 @@ public final class RaftMember implements LocalMember, AutoCloseable {
   }
 
   /**
-   * Transfers leadership to another voter if this node is the leader.
+   * Transfers leadership to another voter before this node stops, if it is the leader.
    *
    * @return completes within the timeout, with true if this node is no longer the leader
    */
@@ -425,7 +431,9 @@ public final class RaftMember implements LocalMember, AutoCloseable {
     if (!division.self().equals(division.leader())) {
       return CompletableFuture.completedFuture(true);
     }
-    return leadership.handOverHere(null, timeoutMillis).thenApply(RaftMember::isDone);
+    return leadership
+        .handOverHere(null, Leadership.Cause.SHUTDOWN, timeoutMillis)
+        .thenApply(RaftMember::isDone);
   }
 
   private static boolean isDone(HandOver.Response response) {

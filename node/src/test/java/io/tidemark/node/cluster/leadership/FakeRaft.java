@@ -26,6 +26,7 @@ final class FakeRaft
 
   final Map<NodeName, Long> followers = new TreeMap<>(Map.of(N2, 0L, N3, 0L));
   final List<String> actions = new ArrayList<>();
+  final List<Reason> announced = new ArrayList<>();
   NodeName leader = N1;
   int voters = 3;
   long term = 1;
@@ -139,6 +140,11 @@ final class FakeRaft
   @Override
   public void resign(long term) {
     actions.add("resign " + term);
+  }
+
+  @Override
+  public void announce(long term, Reason reason) {
+    announced.add(reason);
   }
 
   @Override

@@ -38,6 +38,7 @@ final class PreferredZoneTest {
     raft.followers.put(N2.name(), COMMIT_INDEX - 10);
     assertEquals(STEADY_MILLIS, waitMillis(voter("n2", N3.zones(), 10), N3));
     assertEquals(List.of("transfer n3"), raft.actions);
+    assertEquals(List.of(Reason.ZONE), raft.announced);
   }
 
   @Test

@@ -219,6 +219,9 @@ final class SimulatedMember
   }
 
   @Override
+  public void announce(long term, Reason reason) {}
+
+  @Override
   public void transferTo(NodeName successor, long timeoutMillis) {
     SimulatedRaft target = cluster.member(successor).raft;
     cluster.moved(raft, target);
