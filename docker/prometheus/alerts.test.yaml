@@ -23,9 +23,9 @@ tests:
       - {series: 'tidemark_refill_seconds{job="tidemark", node="n1", kind="uuid7", outcome="granted", quantile="0.99"}', values: '0.02x120'}
       - {series: 'tidemark_refill_seconds{job="tidemark", node="n2", kind="uuid7", outcome="granted", quantile="0.99"}', values: '0.02x120'}
       - {series: 'tidemark_refill_seconds{job="tidemark", node="n3", kind="uuid7", outcome="granted", quantile="0.99"}', values: '0.02x120'}
-      - {series: 'tidemark_request_wait_seconds_count{job="tidemark", node="n1", kind="uuid7"}', values: '3x120'}
-      - {series: 'tidemark_request_wait_seconds_count{job="tidemark", node="n2", kind="uuid7"}', values: '3x120'}
-      - {series: 'tidemark_request_wait_seconds_count{job="tidemark", node="n3", kind="uuid7"}', values: '3x120'}
+      - {series: 'tidemark_buffer_misses_total{job="tidemark", node="n1", kind="uuid7"}', values: '3x120'}
+      - {series: 'tidemark_buffer_misses_total{job="tidemark", node="n2", kind="uuid7"}', values: '3x120'}
+      - {series: 'tidemark_buffer_misses_total{job="tidemark", node="n3", kind="uuid7"}', values: '3x120'}
       - {series: 'tidemark_buffer_window_seconds{job="tidemark", node="n1"}', values: '15x120'}
       - {series: 'tidemark_buffer_window_seconds{job="tidemark", node="n2"}', values: '15x120'}
       - {series: 'tidemark_buffer_window_seconds{job="tidemark", node="n3"}', values: '15x120'}
@@ -57,7 +57,7 @@ tests:
     promql_expr_test:
       - {expr: 'ALERTS{alertstate="firing"}', eval_time: 2m15s, exp_samples: []}
       - expr: 'ALERTS{alertstate="firing"}'
-        eval_time: 3m
+        eval_time: 3m30s
         exp_samples: [{labels: 'ALERTS{alertname="TidemarkNodeDown", alertstate="firing", job="tidemark", node="n2", severity="warning"}', value: 1}]
 
   - name: no leader in sight of anybody
@@ -99,7 +99,7 @@ tests:
     promql_expr_test:
       - {expr: 'ALERTS{alertstate="firing"}', eval_time: 2m30s, exp_samples: []}
       - expr: 'ALERTS{alertstate="firing"}'
-        eval_time: 3m
+        eval_time: 4m
         exp_samples: [{labels: 'ALERTS{alertname="TidemarkQuorumAtRisk", alertstate="firing", severity="critical"}', value: 1}]
 
   - name: one of five voters is no longer a target
@@ -138,22 +138,22 @@ tests:
     promql_expr_test:
       - {expr: 'ALERTS{alertstate="firing"}', eval_time: 3m, exp_samples: []}
       - expr: 'ALERTS{alertstate="firing"}'
-        eval_time: 4m
+        eval_time: 5m30s
         exp_samples: [{labels: 'ALERTS{alertname="TidemarkRefillSlow", alertstate="firing", job="tidemark", kind="uuid7", node="n2", outcome="granted", quantile="0.99", severity="warning"}', value: 1}]
 
-  - name: requests that wait
+  - name: requests that find the buffer empty
     interval: 15s
     input_series:
       - {series: 'tidemark_raft_leader_known{job="tidemark", node="n1"}', values: '1x300'}
       - {series: 'tidemark_raft_leader_known{job="tidemark", node="n2"}', values: '1x300'}
       - {series: 'tidemark_raft_leader_known{job="tidemark", node="n3"}', values: '1x300'}
-      - {series: 'tidemark_request_wait_seconds_count{job="tidemark", node="n1", kind="uuid7"}', values: '3x120'}
-      - {series: 'tidemark_request_wait_seconds_count{job="tidemark", node="n2", kind="uuid7"}', values: '3x8 103+300x111'}
-      - {series: 'tidemark_request_wait_seconds_count{job="tidemark", node="n3", kind="uuid7"}', values: '3x120'}
+      - {series: 'tidemark_buffer_misses_total{job="tidemark", node="n1", kind="uuid7"}', values: '3x120'}
+      - {series: 'tidemark_buffer_misses_total{job="tidemark", node="n2", kind="uuid7"}', values: '3x8 103+300x111'}
+      - {series: 'tidemark_buffer_misses_total{job="tidemark", node="n3", kind="uuid7"}', values: '3x120'}
     promql_expr_test:
       - {expr: 'ALERTS{alertstate="firing"}', eval_time: 2m30s, exp_samples: []}
       - expr: 'ALERTS{alertstate="firing"}'
-        eval_time: 5m
+        eval_time: 6m
         exp_samples: [{labels: 'ALERTS{alertname="TidemarkBufferLow", alertstate="firing", node="n2", severity="warning"}', value: 1}]
 
   - name: windows that run short under load
@@ -171,7 +171,7 @@ tests:
     promql_expr_test:
       - {expr: 'ALERTS{alertstate="firing"}', eval_time: 2m30s, exp_samples: []}
       - expr: 'ALERTS{alertstate="firing"}'
-        eval_time: 4m
+        eval_time: 5m30s
         exp_samples: [{labels: 'ALERTS{alertname="TidemarkBufferLow", alertstate="firing", job="tidemark", node="n2", severity="warning"}', value: 1}]
 
   - name: a clock that the cluster refuses
@@ -633,3 +633,80 @@ tests:
           - {labels: 'ALERTS{alertname="TidemarkHttpsCertificateEndsSoon", alertstate="firing", job="tidemark", node="i1", severity="warning"}', value: 1}
           - {labels: 'ALERTS{alertname="TidemarkCertificateEndsSoon", alertstate="firing", job="tidemark", node="i1", severity="warning"}', value: 1}
           - {labels: 'ALERTS{alertname="TidemarkFindingsStale", alertstate="firing", job="tidemark", node="n1", severity="warning"}', value: 1}
+
+  - name: monotonic requests and quiet sequences wait by design
+    interval: 15s
+    input_series:
+      - {series: 'tidemark_raft_leader_known{job="tidemark", node="n1"}', values: '1x300'}
+      - {series: 'tidemark_request_wait_seconds_count{job="tidemark", node="n1", kind="sequence"}', values: '0+3000x120'}
+      - {series: 'tidemark_buffer_misses_total{job="tidemark", node="n1", kind="sequence"}', values: '0x120'}
+    promql_expr_test:
+      - {expr: 'count_over_time(ALERTS{alertstate="firing"}[1h])', eval_time: 20m, exp_samples: []}
+
+  - name: one election makes many requests wait, and one refill slow
+    interval: 15s
+    input_series:
+      - {series: 'tidemark_raft_leader_known{job="tidemark", node="n1"}', values: '1x300'}
+      - {series: 'tidemark_buffer_misses_total{job="tidemark", node="n1", kind="sequence"}', values: '0x8 5000x112'}
+      - {series: 'tidemark_refill_seconds{job="tidemark", node="n1", kind="sequence", outcome="granted", quantile="0.99"}', values: '0.02x8 3x7 0.02x104'}
+    promql_expr_test:
+      - {expr: 'count_over_time(ALERTS{alertstate="firing"}[1h])', eval_time: 20m, exp_samples: []}
+
+  - name: in a rolling restart, each pod is gone for 45 s and no scrape sees all three
+    interval: 15s
+    input_series:
+      - {series: 'up{job="tidemark", node="n1"}', values: '1x8 0x2 1x60'}
+      - {series: 'tidemark_raft_voter{job="tidemark", node="n1", instance="old"}', values: '1x8 stale'}
+      - {series: 'tidemark_raft_voter{job="tidemark", node="n1", instance="new"}', values: '_x12 1x60'}
+      - {series: 'tidemark_raft_voters{job="tidemark", node="n1", instance="old"}', values: '3x8 stale'}
+      - {series: 'tidemark_raft_voters{job="tidemark", node="n1", instance="new"}', values: '_x12 3x60'}
+      - {series: 'tidemark_raft_leader_known{job="tidemark", node="n1", instance="old"}', values: '1x8 stale'}
+      - {series: 'tidemark_raft_leader_known{job="tidemark", node="n1", instance="new"}', values: '_x12 1x60'}
+      - {series: 'up{job="tidemark", node="n2"}', values: '1x11 0x2 1x60'}
+      - {series: 'tidemark_raft_voter{job="tidemark", node="n2", instance="old"}', values: '1x11 stale'}
+      - {series: 'tidemark_raft_voter{job="tidemark", node="n2", instance="new"}', values: '_x15 1x60'}
+      - {series: 'tidemark_raft_voters{job="tidemark", node="n2", instance="old"}', values: '3x11 stale'}
+      - {series: 'tidemark_raft_voters{job="tidemark", node="n2", instance="new"}', values: '_x15 3x60'}
+      - {series: 'tidemark_raft_leader_known{job="tidemark", node="n2", instance="old"}', values: '1x11 stale'}
+      - {series: 'tidemark_raft_leader_known{job="tidemark", node="n2", instance="new"}', values: '_x15 1x60'}
+      - {series: 'up{job="tidemark", node="n3"}', values: '1x14 0x2 1x60'}
+      - {series: 'tidemark_raft_voter{job="tidemark", node="n3", instance="old"}', values: '1x14 stale'}
+      - {series: 'tidemark_raft_voter{job="tidemark", node="n3", instance="new"}', values: '_x18 1x60'}
+      - {series: 'tidemark_raft_voters{job="tidemark", node="n3", instance="old"}', values: '3x14 stale'}
+      - {series: 'tidemark_raft_voters{job="tidemark", node="n3", instance="new"}', values: '_x18 3x60'}
+      - {series: 'tidemark_raft_leader_known{job="tidemark", node="n3", instance="old"}', values: '1x14 stale'}
+      - {series: 'tidemark_raft_leader_known{job="tidemark", node="n3", instance="new"}', values: '_x18 1x60'}
+    promql_expr_test:
+      - {expr: 'count_over_time(ALERTS{alertstate="firing"}[1h])', eval_time: 15m, exp_samples: []}
+
+  - name: a snapshot has failed, on n3 before its first scrape
+    interval: 15s
+    input_series:
+      - {series: 'tidemark_raft_leader_known{job="tidemark", node="n1"}', values: '1x300'}
+      - {series: 'tidemark_snapshot_failed_total{job="tidemark", node="n1"}', values: '0x300'}
+      - {series: 'tidemark_snapshot_failed_total{job="tidemark", node="n2"}', values: '0x160 1x139'}
+      - {series: 'tidemark_snapshot_failed_total{job="tidemark", node="n3"}', values: '_x161 1x139'}
+    promql_expr_test:
+      - {expr: 'count_over_time(ALERTS{alertstate="firing"}[1h])', eval_time: 40m, exp_samples: []}
+      - expr: 'ALERTS{alertstate="firing"}'
+        eval_time: 41m
+        exp_samples:
+          - {labels: 'ALERTS{alertname="TidemarkSnapshotFailed", alertstate="firing", job="tidemark", node="n2", severity="warning"}', value: 1}
+          - {labels: 'ALERTS{alertname="TidemarkSnapshotFailed", alertstate="firing", job="tidemark", node="n3", severity="warning"}', value: 1}
+      - {expr: 'ALERTS', eval_time: 72m, exp_samples: []}
+
+  - name: a snapshot was refused, on n3 before its first scrape
+    interval: 15s
+    input_series:
+      - {series: 'tidemark_raft_leader_known{job="tidemark", node="n1"}', values: '1x300'}
+      - {series: 'tidemark_snapshot_refused_total{job="tidemark", node="n1"}', values: '0x300'}
+      - {series: 'tidemark_snapshot_refused_total{job="tidemark", node="n2"}', values: '0x160 1x139'}
+      - {series: 'tidemark_snapshot_refused_total{job="tidemark", node="n3"}', values: '_x161 1x139'}
+    promql_expr_test:
+      - {expr: 'count_over_time(ALERTS{alertstate="firing"}[1h])', eval_time: 40m, exp_samples: []}
+      - expr: 'ALERTS{alertstate="firing"}'
+        eval_time: 41m
+        exp_samples:
+          - {labels: 'ALERTS{alertname="TidemarkSnapshotRefused", alertstate="firing", job="tidemark", node="n2", severity="warning"}', value: 1}
+          - {labels: 'ALERTS{alertname="TidemarkSnapshotRefused", alertstate="firing", job="tidemark", node="n3", severity="warning"}', value: 1}
+      - {expr: 'ALERTS', eval_time: 72m, exp_samples: []}

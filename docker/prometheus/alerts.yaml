@@ -1,11 +1,12 @@
 # Alerts for conditions that need an operator. Tested by alerts.test.yaml and availability.test.yaml.
 groups:
   # What no finding covers: nodes that can't report, and rates over time.
+  # One election or restart keeps a rate up for its whole range, so such a rule waits for longer than that.
   - name: tidemark
     rules:
       - alert: TidemarkNodeDown
         expr: up{job="tidemark"} == 0
-        for: 30s
+        for: 1m
         labels: {severity: warning}
         annotations:
           summary: "{{ $labels.node }} does not respond"
@@ -22,9 +23,10 @@ groups:
       - alert: TidemarkQuorumAtRisk
         # Only a bare majority of voters is up and follows a leader: the next failure stops the cluster.
         # A stalled voter may know no leader, and has alerts of its own.
+        # It looks back, because some voter is down throughout a rolling restart. A pod returns as another instance.
         expr: >-
-          sum((tidemark_raft_voter{job="tidemark"} and tidemark_stalled_seconds{job="tidemark"} >= 10)
-          or tidemark_raft_voter{job="tidemark"} * tidemark_raft_leader_known{job="tidemark"})
+          sum(max by (node) ((tidemark_raft_voter{job="tidemark"} and tidemark_stalled_seconds{job="tidemark"} >= 10)
+          or max_over_time(tidemark_raft_voter{job="tidemark"}[1m]) * max_over_time(tidemark_raft_leader_known{job="tidemark"}[1m])))
           <= floor(max(tidemark_raft_voters{job="tidemark"}) / 2) + 1
           and max(tidemark_raft_voters{job="tidemark"}) >= 3
         for: 30s
@@ -35,8 +37,10 @@ groups:
 
       - alert: TidemarkVoterMissing
         # A pod that is pending is no target, so TidemarkNodeDown doesn't fire for it.
-        expr: max(tidemark_raft_voters{job="tidemark"}) - sum(tidemark_raft_voter{job="tidemark"}) > 0
-        for: 5m
+        expr: >-
+          max(tidemark_raft_voters{job="tidemark"})
+          - sum(max by (node) (max_over_time(tidemark_raft_voter{job="tidemark"}[2m]))) > 0
+        for: 3m30s
         labels: {severity: warning}
         annotations:
           summary: "{{ $value }} of the voters report no metrics"
@@ -53,25 +57,25 @@ groups:
 
       - alert: TidemarkRefillSlow
         expr: tidemark_refill_seconds{job="tidemark", outcome="granted", quantile="0.99"} > 0.5
-        for: 1m
+        for: 3m
         labels: {severity: warning}
         annotations:
           summary: "{{ $labels.node }} waits {{ $value }} s for ranges or windows of {{ $labels.kind }}"
           action: "Look at the disks of the voters and the network between them; tidemark check quorum."
 
       - alert: TidemarkBufferLow
-        # Requests wait, or time windows run short while IDs are being requested.
+        # What was reserved in advance runs out, or time windows run short while IDs are being requested.
         expr: >-
-          sum by (node) (rate(tidemark_request_wait_seconds_count{job="tidemark"}[1m])) > 1
+          sum by (node) (rate(tidemark_buffer_misses_total{job="tidemark"}[1m])) > 1
           or
           (tidemark_buffer_window_seconds{job="tidemark"} < 3
           and on (node) sum by (node)
           (rate(tidemark_issued_total{job="tidemark", kind=~"uuid7|ulid|typeid|ksuid|objectid"}[1m])) > 1)
-        for: 30s
+        for: 3m
         labels: {severity: warning}
         annotations:
           summary: "{{ $labels.node }} has too few IDs reserved to serve requests from memory"
-          action: "See TidemarkRefillSlow; otherwise the load grew faster than reservations: spread it over more nodes."
+          action: "See TidemarkRefillSlow; otherwise raise the sequence's range_size_max, or spread the load over more nodes."
 
       - alert: TidemarkClockRefused
         # A start is refused once or twice, before a majority has reported its clocks.
@@ -90,6 +94,27 @@ groups:
         annotations:
           summary: "the newest backup is {{ $value | humanizeDuration }} old"
           action: "Look for 'backup' in the logs, and at the disk of backup.dir."
+
+      - alert: TidemarkSnapshotFailed
+        # The second term covers a failure before the node's first scrape.
+        expr: >-
+          increase(tidemark_snapshot_failed_total{job="tidemark"}[30m]) > 0
+          or (tidemark_snapshot_failed_total{job="tidemark"} > 0
+          unless last_over_time(tidemark_snapshot_failed_total{job="tidemark"}[1h] offset 30m))
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.node }} could not write a snapshot, so its log grows"
+          action: "Correct the cause in its log; see docs/operations/disk-failures.md."
+
+      - alert: TidemarkSnapshotRefused
+        expr: >-
+          increase(tidemark_snapshot_refused_total{job="tidemark"}[30m]) > 0
+          or (tidemark_snapshot_refused_total{job="tidemark"} > 0
+          unless last_over_time(tidemark_snapshot_refused_total{job="tidemark"}[1h] offset 30m))
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.node }} refused a snapshot from the leader"
+          action: "Its log gives the cause. If the snapshot was corrupt, check the leader's disk."
 
       - alert: TidemarkLeaderOutsideZone
         # Never fires without a preferred leader zone.
@@ -515,12 +540,14 @@ groups:
   # The objective is that 99.99 % of the requests succeed in 30 days; see docs/operations/monitoring.md, Availability.
   - name: tidemark-availability
     rules:
-      # Too many long polls are the caller's error. Other refusals count, because a slow node causes them too.
+      # Too many long polls are the caller's error, and a node that restarts sends its clients to another.
+      # Other refusals count, because a slow node causes them too.
       - record: tidemark:failures:rate5m
         expr: >-
           clamp_min(sum(rate(tidemark_http_requests_total{job="tidemark", tenant!~"_monitoring|_forwarded|_pending_token", status=~"5..", status!="507"}[5m]))
-          - (sum(rate(tidemark_client_refusals_total{job="tidemark", kind="long_poll"}[5m])) or vector(0)), 0)
+          - (sum(rate(tidemark_client_refusals_total{job="tidemark", kind="long_poll"}[5m])) or vector(0))
           + (sum(rate(tidemark_redis_failures_total{job="tidemark"}[5m])) or vector(0))
+          - (sum(rate(tidemark_not_serving_refusals_total{job="tidemark"}[5m])) or vector(0)), 0)
         labels: {job: tidemark}
 
       # Callers' errors are left out, so that a flood of them can't hide failures.

@@ -135,3 +135,14 @@ tests:
         eval_time: 28m
         exp_samples:
           - {labels: 'ALERTS{alertname="TidemarkErrorBudgetBurnsFast", alertstate="firing", job="tidemark", severity="critical"}', value: 1}
+
+  - name: the refusals of a node that is drained or restarts use no budget
+    interval: 1m
+    input_series:
+      - {series: 'tidemark_raft_leader_known{job="tidemark", node="n1"}', values: '1x180'}
+      - {series: 'tidemark_http_requests_total{job="tidemark", node="n1", status="200", tenant="default"}', values: '0+1000x180'}
+      - {series: 'tidemark_http_requests_total{job="tidemark", node="n1", status="503", tenant="default"}', values: '0x60 500x120'}
+      - {series: 'tidemark_redis_failures_total{job="tidemark", node="n1"}', values: '0x60 200x120'}
+      - {series: 'tidemark_not_serving_refusals_total{job="tidemark", node="n1"}', values: '0x60 700x120'}
+    promql_expr_test:
+      - {expr: 'count_over_time(ALERTS{alertstate="firing"}[1h])', eval_time: 90m, exp_samples: []}

@@ -11,6 +11,7 @@ import io.tidemark.http.edge.RecentRequests;
 import io.tidemark.http.edge.RequestLogScope;
 import io.tidemark.http.edge.ServerErrorLog;
 import io.tidemark.http.problem.HttpProblems;
+import io.tidemark.node.operate.meter.NotServingRefusals;
 import io.tidemark.node.service.request.Problem;
 import io.tidemark.node.service.request.RequestContext;
 import io.tidemark.node.service.request.RequestProgress;
@@ -30,6 +31,7 @@ final class CommandLog {
   private final Counter succeeded;
   private final Counter refused;
   private final Counter failures;
+  private final Counter notServing;
 
   /**
    * Registers the metrics.
@@ -40,6 +42,7 @@ final class CommandLog {
     this.ticker = ticker;
     this.succeeded = commands(registry, "granted");
     this.refused = commands(registry, "refused");
+    this.notServing = NotServingRefusals.counter(registry);
     this.failures =
         Counter.builder("tidemark.redis.failures")
             .description("Refused Redis commands that would have had the HTTP status 500 or 503")
@@ -124,6 +127,9 @@ final class CommandLog {
     if ((status == INTERNAL_ERROR || status == UNAVAILABLE)
         && problem.code() != Problem.Code.TOKEN_KEY_PENDING) {
       failures.increment(commands);
+    }
+    if (NotServingRefusals.includes(problem)) {
+      notServing.increment(commands);
     }
     note(entry, session, status);
     if (AccessLog.isEnabled()) {

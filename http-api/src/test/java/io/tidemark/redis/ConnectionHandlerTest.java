@@ -419,6 +419,7 @@ final class ConnectionHandlerTest {
 
     assertRefused("TRYAGAIN draining: it stops", "INCR n");
     assertEquals(2, registry.get("tidemark.redis.failures").counter().count());
+    assertEquals(2, registry.get("tidemark.not.serving.refusals").counter().count());
     assertFalse(channel.isActive());
   }
 

@@ -147,7 +147,7 @@ final class GenerateResponder {
       HttpReply reply,
       RequestProgress progress) {
     int status = reply.status().code();
-    service.meters().of(envelope.head(), sender).add(status, 1);
+    service.meters().count(envelope.head(), sender, reply);
     if (status >= HttpResponseStatus.BAD_REQUEST.code() || RecentRequests.isSlow(progress)) {
       RecentRequests.PROCESS.add(
           RecentRequests.Request.now(

@@ -20,6 +20,7 @@ import io.tidemark.http.edge.Credentials;
 import io.tidemark.http.edge.ResponseFactory;
 import io.tidemark.http.edge.ServerErrorLog;
 import io.tidemark.http.problem.HttpProblems;
+import io.tidemark.node.operate.meter.NotServingRefusals;
 import io.tidemark.node.service.request.Problem;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
@@ -28,12 +29,22 @@ import java.util.Map;
  * A response that has not been sent yet.
  *
  * @param extra additional headers
+ * @param notServing whether it is a refusal because the node is starting, drained or stopping
  */
 record HttpReply(
     HttpResponseStatus status,
     AsciiString contentType,
     ByteBuf body,
-    Map<AsciiString, CharSequence> extra) {
+    Map<AsciiString, CharSequence> extra,
+    boolean notServing) {
+
+  HttpReply(
+      HttpResponseStatus status,
+      AsciiString contentType,
+      ByteBuf body,
+      Map<AsciiString, CharSequence> extra) {
+    this(status, contentType, body, extra, false);
+  }
 
   static final AsciiString JSON = AsciiString.cached(ResponseFactory.JSON);
   static final AsciiString PLAIN = AsciiString.cached(ResponseFactory.PLAIN);
@@ -108,12 +119,13 @@ record HttpReply(
         HttpResponseStatus.valueOf(status),
         PROBLEM,
         body,
-        extraName == null ? Map.of() : Map.of(extraName, extraValue));
+        extraName == null ? Map.of() : Map.of(extraName, extraValue),
+        NotServingRefusals.includes(error));
   }
 
   /** Returns a copy with the given additional headers. */
   HttpReply with(Map<AsciiString, CharSequence> headers) {
-    return new HttpReply(status, contentType, body, headers);
+    return new HttpReply(status, contentType, body, headers, notServing);
   }
 
   /**

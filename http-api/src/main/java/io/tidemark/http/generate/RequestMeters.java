@@ -1,10 +1,12 @@
 package io.tidemark.http.generate;
 
+import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.netty.handler.codec.http.HttpRequest;
 import io.tidemark.core.value.TenantId;
 import io.tidemark.http.edge.ForwardedClient;
+import io.tidemark.node.operate.meter.NotServingRefusals;
 import io.tidemark.node.service.request.Caller;
 import io.tidemark.node.service.request.Credential;
 import java.util.List;
@@ -43,10 +45,12 @@ public final class RequestMeters {
   private final Counts pendingTokens;
   private final Counts forwarded;
   private final Counts monitoring;
+  private final Counter notServing;
 
   /** Registers the series that every node has. */
   public RequestMeters(MeterRegistry registry) {
     this.registry = registry;
+    this.notServing = NotServingRefusals.counter(registry);
     this.otherTenants = new Counts(registry, "_other");
     this.unknown = new Counts(registry, "_unknown");
     this.pendingTokens = new Counts(registry, "_pending_token");
@@ -78,6 +82,15 @@ public final class RequestMeters {
       return counts;
     }
     return tenants.size() < TENANTS_MAX ? add(tenant) : otherTenants;
+  }
+
+  /** Counts a response to {@code /generate}. */
+  void count(HttpRequest head, @Nullable Caller caller, HttpReply reply) {
+    Counts counts = of(head, caller);
+    counts.add(reply.status().code(), 1);
+    if (reply.notServing() && counts != forwarded && counts != pendingTokens) {
+      notServing.increment();
+    }
   }
 
   /** Returns the counts of health probes and scrapes, which say nothing about the uptime. */

@@ -3,15 +3,18 @@ package io.tidemark.http.generate;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import io.netty.buffer.Unpooled;
 import io.netty.handler.codec.http.DefaultHttpRequest;
 import io.netty.handler.codec.http.HttpMethod;
 import io.netty.handler.codec.http.HttpRequest;
+import io.netty.handler.codec.http.HttpResponseStatus;
 import io.netty.handler.codec.http.HttpVersion;
 import io.tidemark.core.value.TenantId;
 import io.tidemark.http.edge.ForwardedClient;
 import io.tidemark.node.service.request.Caller;
 import io.tidemark.node.service.request.Credential;
 import io.tidemark.node.service.request.RequestContext;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 final class RequestMetersTest {
@@ -49,6 +52,26 @@ final class RequestMetersTest {
 
     assertEquals(1, successes("_pending_token"));
     assertEquals(2, successes("_unknown"));
+  }
+
+  @Test
+  void refusalsOfANodeThatIsNotServingAreCountedIfTheyUseTheErrorBudget() {
+    for (boolean notServing : new boolean[] {true, false}) {
+      meters.count(head, Caller.ANYONE, unavailable(notServing));
+    }
+    head.headers().set(ForwardedClient.HEADER, "signed");
+    meters.count(head, Caller.ANYONE, unavailable(true));
+
+    assertEquals(1, registry.get("tidemark.not.serving.refusals").counter().count());
+  }
+
+  private static HttpReply unavailable(boolean notServing) {
+    return new HttpReply(
+        HttpResponseStatus.SERVICE_UNAVAILABLE,
+        HttpReply.JSON,
+        Unpooled.EMPTY_BUFFER,
+        Map.of(),
+        notServing);
   }
 
   private double successes(String tenant) {

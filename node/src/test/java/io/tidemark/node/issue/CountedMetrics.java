@@ -1,11 +1,11 @@
 package io.tidemark.node.issue;
+
+import io.tidemark.core.namespace.Kind;
 import io.tidemark.core.value.SkipCause;
+import io.tidemark.node.issue.support.IssuingMetrics;
 import io.tidemark.node.log.counter.CounterReason;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
-
-import io.tidemark.core.namespace.Kind;
-import io.tidemark.node.issue.support.IssuingMetrics;
 import java.util.concurrent.atomic.AtomicLong;
 
 /** Metrics that a test can read. */
@@ -15,6 +15,7 @@ public final class CountedMetrics implements IssuingMetrics {
   final AtomicLong granted = new AtomicLong();
   final AtomicLong failed = new AtomicLong();
   public final AtomicLong clockRefusals = new AtomicLong();
+  public final AtomicLong bufferMisses = new AtomicLong();
   final AtomicLong waits = new AtomicLong();
   public final Map<CounterReason, Integer> counterRequests = new ConcurrentHashMap<>();
   public final Map<SkipCause, Long> skips = new ConcurrentHashMap<>();
@@ -37,6 +38,11 @@ public final class CountedMetrics implements IssuingMetrics {
   @Override
   public void replenished(Kind kind, long nanos, boolean committed) {
     (committed ? granted : failed).incrementAndGet();
+  }
+
+  @Override
+  public void missedBuffer(Kind kind) {
+    bufferMisses.incrementAndGet();
   }
 
   @Override

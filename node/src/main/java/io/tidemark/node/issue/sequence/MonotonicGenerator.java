@@ -142,7 +142,8 @@ public final class MonotonicGenerator implements IdGenerator {
     line.requested();
     PendingRequest request = new PendingRequest(count);
     requests.add(request);
-    Result<List<String>> result = replenishment.await(() -> resultOf(request), deadlineNanos);
+    Result<List<String>> result =
+        replenishment.await(() -> resultOf(request), () -> false, deadlineNanos);
     if (result instanceof Result.Failure) {
       requests.giveUp(request);
       Result<List<String>> late = resultOf(request);

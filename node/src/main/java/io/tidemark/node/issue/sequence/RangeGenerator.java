@@ -1,5 +1,4 @@
 package io.tidemark.node.issue.sequence;
-import io.tidemark.core.value.SkipCause;
 
 import io.tidemark.core.command.Command;
 import io.tidemark.core.command.RejectionReason;
@@ -10,6 +9,7 @@ import io.tidemark.core.namespace.Kind;
 import io.tidemark.core.namespace.NamespaceRecord;
 import io.tidemark.core.namespace.SequenceRule;
 import io.tidemark.core.value.DocumentDetails;
+import io.tidemark.core.value.SkipCause;
 import io.tidemark.node.config.Limit;
 import io.tidemark.node.issue.period.PeriodCalendar;
 import io.tidemark.node.issue.support.Confirmation;
@@ -98,10 +98,17 @@ public final class RangeGenerator implements IdGenerator {
   public Result<List<String>> issue(int count, long deadlineNanos) {
     AwaitedValues.Request request = waiting.begin(count);
     try {
-      return replenishment.await(() -> attempt(request, deadlineNanos), deadlineNanos);
+      return replenishment.await(
+          () -> attempt(request, deadlineNanos), () -> isBuffered(count), deadlineNanos);
     } finally {
       request.end();
     }
+  }
+
+  /** Returns whether this many values are reserved in advance when none are held. */
+  private boolean isBuffered(int count) {
+    return wanted(lines.current(), new AwaitedValues.Balance(0, 0, 0), context.ticker().nanos())
+        >= count;
   }
 
   /** Returns how many requests are waiting. */
@@ -255,9 +262,9 @@ public final class RangeGenerator implements IdGenerator {
         .proposer()
         .propose(command, RequestContext.ofNode(namespace.tenant()))
         .thenApply(proposal -> {
- ReservationResult.countIfLost(context, proposal, wanted);
- return conclude(proposal, line, countMin);
- });
+          ReservationResult.countIfLost(context, proposal, wanted);
+          return conclude(proposal, line, countMin);
+        });
   }
 
   private ReservationResult conclude(Proposal proposal, OpenLine line, long countMin) {
@@ -293,8 +300,8 @@ public final class RangeGenerator implements IdGenerator {
 
   /** Records where issuing stopped; the rest of the range is burned. Best effort. */
   private void seal(RangeHolding holding, long taken) {
- context.metrics().skipped(SkipCause.DROPPED, holding.range().count() - taken);
- Command seal =
+    context.metrics().skipped(SkipCause.DROPPED, holding.range().count() - taken);
+    Command seal =
         new LineCommand.SealRange(
             holding.namespaceNumber(),
             holding.label(),

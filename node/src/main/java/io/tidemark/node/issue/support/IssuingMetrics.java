@@ -32,6 +32,12 @@ public interface IssuingMetrics {
   /** Records that a request had to wait for a reservation. */
   void waited(Kind kind, long nanos);
 
+  /**
+   * Records that a request had to wait although its IDs are normally reserved in advance. Those of
+   * a quiet or {@code monotonic} sequence are not.
+   */
+  void missedBuffer(Kind kind);
+
   /** Records the duration of a request that needed a log entry of its own. */
   default void committed(Kind kind, long nanos, boolean replayed) {}
 }

@@ -9,6 +9,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -162,21 +163,30 @@ public final class Replenishment {
    * Repeats the attempt until it has a result, waiting for reservations in between.
    *
    * @param attempt returns null while not enough is held
+   * @param isBuffered whether the request would normally be served from memory
    */
-  public <T> Result<T> await(Supplier<@Nullable Result<T>> attempt, long deadlineNanos) {
+  public <T> Result<T> await(
+      Supplier<@Nullable Result<T>> attempt, BooleanSupplier isBuffered, long deadlineNanos) {
     long begun = context.ticker().nanos();
     boolean waited = false;
+    boolean missed = false;
     while (true) {
       Result<T> result = attempt.get();
       if (result != null) {
         if (waited) {
           context.metrics().waited(kind, context.ticker().nanos() - begun);
         }
+        if (missed && !(result instanceof Result.Failure<T>)) {
+          context.metrics().missedBuffer(kind);
+        }
         return result;
       }
       Problem problem = reasonToGiveUp(deadlineNanos);
       if (problem != null) {
         return Result.failure(problem);
+      }
+      if (!waited) {
+        missed = isBuffered.getAsBoolean();
       }
       trigger();
       pause(deadlineNanos);

@@ -56,7 +56,7 @@ public final class SnowflakeGenerator implements IdGenerator {
 
   @Override
   public Result<List<String>> issue(int count, long deadlineNanos) {
-    return line.replenishment().await(() -> tryIssue(count), deadlineNanos);
+    return line.replenishment().await(() -> tryIssue(count), () -> true, deadlineNanos);
   }
 
   @Override

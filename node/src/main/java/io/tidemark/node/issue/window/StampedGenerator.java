@@ -54,7 +54,7 @@ public final class StampedGenerator implements IdGenerator {
 
   @Override
   public Result<List<String>> issue(int count, long deadlineNanos) {
-    return line.replenishment().await(() -> tryIssue(count), deadlineNanos);
+    return line.replenishment().await(() -> tryIssue(count), () -> true, deadlineNanos);
   }
 
   @Override

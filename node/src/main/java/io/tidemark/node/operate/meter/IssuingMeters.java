@@ -33,6 +33,7 @@ public final class IssuingMeters implements IssuingMetrics {
   private final Map<Kind, Timer> granted = new EnumMap<>(Kind.class);
   private final Map<Kind, Timer> failed = new EnumMap<>(Kind.class);
   private final Map<Kind, Timer> waited = new EnumMap<>(Kind.class);
+  private final Map<Kind, Counter> missed = new EnumMap<>(Kind.class);
   private final Map<Kind, Counter> clockRefused = new EnumMap<>(Kind.class);
 
   /** Registers the meters. */
@@ -62,6 +63,12 @@ public final class IssuingMeters implements IssuingMetrics {
           kind,
           Timer.builder("tidemark.request.wait")
               .description("Time that requests waited for a reservation, the leader or the log")
+              .tag("kind", name)
+              .register(registry));
+      missed.put(
+          kind,
+          Counter.builder("tidemark.buffer.misses")
+              .description("Requests that waited because the IDs reserved in advance had run out")
               .tag("kind", name)
               .register(registry));
       clockRefused.put(
@@ -105,6 +112,11 @@ public final class IssuingMeters implements IssuingMetrics {
 
   public SkipMeters skips() {
     return skips;
+  }
+
+  @Override
+  public void missedBuffer(Kind kind) {
+    of(missed, kind).increment();
   }
 
   @Override

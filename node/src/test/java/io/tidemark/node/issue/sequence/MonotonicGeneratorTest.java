@@ -60,6 +60,16 @@ final class MonotonicGeneratorTest {
     return SequenceRule.plain(SequenceMode.MONOTONIC, 1, 1, max, new RangeSize(1, 100));
   }
 
+  @Test
+  void waitingForTheLogIsNoBufferMiss() {
+    MonotonicGenerator generator = generator(RULE);
+    for (int request = 0; request < 20; request++) {
+      TestingNode.ids(node.issue(generator, 1));
+    }
+    assertEquals(20, node.metrics.issued.get());
+    assertEquals(0, node.metrics.bufferMisses.get());
+  }
+
   private List<LineCommand.ReserveRange> reservations() {
     return node.log.submitted(LineCommand.ReserveRange.class);
   }

@@ -70,6 +70,39 @@ final class RangeGeneratorTest {
     return generator;
   }
 
+  @Test
+  void aQuietSequenceWaitsWithoutMissingItsBuffer() {
+    RangeGenerator generator = generator(TENS);
+    for (int request = 0; request < 20; request++) {
+      ids(node.issue(generator, 1));
+      node.ticker.advanceMillis(4_000);
+      assertEquals(0, generator.remaining());
+    }
+    assertEquals(0, node.metrics.bufferMisses.get());
+  }
+
+  @Test
+  void valuesThatAreNeverReservedInAdvanceAreNoBufferMiss() {
+    RangeGenerator generator = generator(endingAt(999));
+    for (int request = 0; request < 20; request++) {
+      ids(node.issue(generator, 1));
+    }
+    assertEquals(0, node.metrics.bufferMisses.get());
+  }
+
+  @Test
+  void aBusySequenceThatRunsDryMissesItsBuffer() {
+    RangeGenerator generator = busy(TENS);
+    node.log.always(Fate.REFUSE);
+    ids(node.issue(generator, 10));
+    assertEquals(0, node.metrics.bufferMisses.get());
+
+    node.log.always(Fate.COMMIT);
+    node.ticker.advanceMillis(21);
+    ids(node.issue(generator, 1));
+    assertEquals(1, node.metrics.bufferMisses.get());
+  }
+
   private static List<String> values(long first, long last) {
     return LongStream.rangeClosed(first, last).mapToObj(Long::toString).toList();
   }
