@@ -142,7 +142,11 @@ const COLUMNS = [
       html`${time(event.time)}${event.action === 'ids.issued' ? html`<small>Sums up the minute before</small>` : nothing}`,
   ],
   ['Action', (event) => html`${event.action} ${event.outcome === 'refused' ? badge('refused') : nothing}`],
-  ['Object', (event) => html`${objectOf(event)}${event.ids?.map(printedIds)}${event.changes?.map(changedField)}`, 'text'],
+  [
+    'Object',
+    (event) => html`${objectOf(event)}${event.ids?.map(printedIds)}${event.changes?.map(changedField)}`,
+    'text',
+  ],
   ['By', (event) => who(event.principal)],
   ['Request', (event) => searchLink(event.request_id)],
   ['Details', (event) => html`<button type="button" @click=${() => showEvent(event)}>Details</button>`, 'buttons'],
