@@ -32,7 +32,8 @@ final class AppliedWatch implements AppliedListener {
   private volatile NamespaceMoves moves = new NamespaceMoves();
 
   /** The components that react to applied entries. */
-  private record Watching(IdGenerators generators, ClockReports clock, OwnIncarnation own, SkipWatch skips) {}
+  private record Watching(
+      IdGenerators generators, ClockReports clock, OwnIncarnation own, SkipWatch skips) {}
 
   /** Refreshes the given authorizer now, and after every later change of access control. */
   void setAuthorizer(Authorizer next) {
@@ -46,8 +47,9 @@ final class AppliedWatch implements AppliedListener {
   }
 
   /** Starts notifying these components. The generators must reflect everything applied so far. */
-  void startNotifying(IdGenerators generators, ClockReports clock, OwnIncarnation own, SkipWatch skips) {
- watching = new Watching(generators, clock, own, skips);
+  void startNotifying(
+      IdGenerators generators, ClockReports clock, OwnIncarnation own, SkipWatch skips) {
+    watching = new Watching(generators, clock, own, skips);
   }
 
   @Override
@@ -79,9 +81,9 @@ final class AppliedWatch implements AppliedListener {
   }
 
   private void notify(Watching now, Envelope envelope, Reply reply) {
- changes.applied(envelope, reply.outcome(), reply.effects().changes());
- now.skips().applied(envelope, reply);
- switch (reply.outcome()) {
+    changes.applied(envelope, reply.outcome(), reply.effects().changes());
+    now.skips().applied(envelope, reply);
+    switch (reply.outcome()) {
       case Outcome.Rejected(RejectionReason reason, _, _) -> now.clock().refused(reason);
       case IncarnationOutcome.IncarnationRegistered(IncarnationNumber number, _) ->
           now.own().registered(envelope.proposer(), number);

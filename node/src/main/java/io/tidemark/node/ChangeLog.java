@@ -1,16 +1,13 @@
 package io.tidemark.node;
-import java.util.List;
-import java.util.stream.Collectors;
-import io.tidemark.core.value.FieldChange;
+
 import io.tidemark.core.access.AccessOutcome;
 import io.tidemark.core.access.TokenOutcome;
-import io.tidemark.core.limit.LimitOutcome;
-
 import io.tidemark.core.command.Envelope;
 import io.tidemark.core.command.Outcome;
 import io.tidemark.core.compensation.CompensationOutcome;
 import io.tidemark.core.compensation.DestinationRecord;
 import io.tidemark.core.document.IdempotentOutcome;
+import io.tidemark.core.limit.LimitOutcome;
 import io.tidemark.core.line.LineOutcome;
 import io.tidemark.core.namespace.KeySpelling;
 import io.tidemark.core.namespace.NamespaceOutcome;
@@ -19,13 +16,16 @@ import io.tidemark.core.namespace.SequenceRule;
 import io.tidemark.core.register.RegisterCommand;
 import io.tidemark.core.register.RegisterOutcome;
 import io.tidemark.core.restore.RestoreCommand;
+import io.tidemark.core.value.FieldChange;
 import io.tidemark.core.value.Membership;
 import io.tidemark.core.value.NamespaceName;
 import io.tidemark.core.value.PeriodLabel;
 import io.tidemark.core.value.TenantId;
 import io.tidemark.node.namespace.mark.MovedMark;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.slf4j.MDC;
@@ -45,7 +45,7 @@ final class ChangeLog {
 
   /** Logs the outcome of a command if it is an administrative change; most are not. */
   void applied(Envelope envelope, Outcome outcome, List<FieldChange> changes) {
- text(envelope, outcome, changes)
+    text(envelope, outcome, changes)
         .ifPresent(change -> {
           try (var _ = MDC.putCloseable(REQUEST_ID, envelope.requestId())) {
             LOG.info("{}{}", change, by(envelope.principal()));
@@ -83,13 +83,15 @@ final class ChangeLog {
       // Applications create Redis keys by the million.
       case NamespaceOutcome.NamespacePut put when put.created() && isRedisKey(put.namespace()) ->
           Optional.empty();
-      case NamespaceOutcome.NamespacePut(NamespaceRecord namespace, boolean created) when !created ->
+      case NamespaceOutcome.NamespacePut(NamespaceRecord namespace, boolean created)
+          when !created ->
           changed(named(namespace.tenant(), namespace.name()), changes)
               .map(text -> "%s, generation %d".formatted(text, namespace.generation()));
-      case NamespaceOutcome.NamespacePut(NamespaceRecord namespace, _) -> Optional.of( "%s was created: generation %d, %s"
+      case NamespaceOutcome.NamespacePut(NamespaceRecord namespace, _) ->
+          Optional.of(
+              "%s was created: generation %d, %s"
                   .formatted(
                       named(namespace.tenant(), namespace.name()),
-                      
                       namespace.generation(),
                       rule(namespace)));
       case NamespaceOutcome.NamespaceDeleted(NamespaceRecord tombstone) ->
@@ -105,13 +107,16 @@ final class ChangeLog {
       case RegisterOutcome.Resumed(boolean wasHeld)
           when wasHeld && envelope.command() instanceof RestoreCommand.ResumeMatching resume ->
           Optional.of("the namespaces that match %s were resumed".formatted(resume.pattern()));
-      case AccessOutcome.TenantStored stored -> changed("tenant " + stored.tenant().name(), changes);
+      case AccessOutcome.TenantStored stored ->
+          changed("tenant " + stored.tenant().name(), changes);
       case AccessOutcome.AccessSet _ -> changed("access control", changes);
-      case TokenOutcome.TokenIssuerStored stored -> changed("token issuer " + stored.tokenIssuer().name(), changes);
+      case TokenOutcome.TokenIssuerStored stored ->
+          changed("token issuer " + stored.tokenIssuer().name(), changes);
       case LimitOutcome.LimitsSet _ -> changed("a limit of the cluster", changes);
       case CompensationOutcome.DestinationPut put when !put.created() ->
           changed("destination %s of tenant %s".formatted(put.name(), envelope.tenant()), changes);
-      case CompensationOutcome.DestinationPut( NamespaceName name,
+      case CompensationOutcome.DestinationPut(
+              NamespaceName name,
               DestinationRecord destination,
               boolean _) ->
           Optional.of(
@@ -126,12 +131,16 @@ final class ChangeLog {
   private static Optional<String> changed(String object, List<FieldChange> changes) {
     return changes.isEmpty()
         ? Optional.empty()
-        : Optional.of(changes.stream().map(FieldChange::toString).collect(Collectors.joining(", ", object + " was changed: ", "")));
+        : Optional.of(
+            changes.stream()
+                .map(FieldChange::toString)
+                .collect(Collectors.joining(", ", object + " was changed: ", "")));
   }
 
   private static Optional<String> text(Envelope envelope, LineOutcome.HighWaterMarkRaised raised) {
     // A series is left out, because it may identify a customer.
-    return Optional.ofNullable(MovedMark.of(envelope.command())).filter(_ -> raised.from() < raised.to())
+    return Optional.ofNullable(MovedMark.of(envelope.command()))
+        .filter(_ -> raised.from() < raised.to())
         .map(line ->
             "the high-water mark of %s%s%s was raised from %d to %d"
                 .formatted(

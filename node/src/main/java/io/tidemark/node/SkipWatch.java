@@ -1,6 +1,4 @@
 package io.tidemark.node;
-import java.util.HashSet;
-import io.tidemark.core.value.TimeWindow;
 
 import io.tidemark.core.command.Envelope;
 import io.tidemark.core.command.Reply;
@@ -10,6 +8,7 @@ import io.tidemark.core.issuer.IssuerRecord;
 import io.tidemark.core.value.IncarnationNumber;
 import io.tidemark.core.value.NodeName;
 import io.tidemark.core.value.SkipCause;
+import io.tidemark.core.value.TimeWindow;
 import io.tidemark.files.PrivateFiles;
 import io.tidemark.node.cluster.member.LocalMember;
 import io.tidemark.node.config.NodeConfig;
@@ -19,9 +18,9 @@ import io.tidemark.node.operate.meter.SkipMeters;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.Set;
@@ -69,7 +68,9 @@ final class SkipWatch {
       view.table(IncarnationRecord.TABLE)
           .scanAll((each, process) -> {
             // A process without a window never became ready.
-            if (process.node().equals(self) && each.compareTo(number) < 0 && !process.window().equals(TimeWindow.EMPTY)) {
+            if (process.node().equals(self)
+                && each.compareTo(number) < 0
+                && !process.window().equals(TimeWindow.EMPTY)) {
               earlier.add(each);
             }
             return true;
@@ -79,7 +80,9 @@ final class SkipWatch {
     if (!earlier.isEmpty()) {
       IncarnationNumber previous = earlier.getLast();
       background.execute(() ->
-          droppedAtStop(previous).ifPresentOrElse(values -> meters.add(SkipCause.STOP, values), () -> countCrash(previous)));
+          droppedAtStop(previous)
+              .ifPresentOrElse(
+                  values -> meters.add(SkipCause.STOP, values), () -> countCrash(previous)));
     }
   }
 
@@ -114,9 +117,13 @@ final class SkipWatch {
       return;
     }
     try {
-      Files.writeString(PrivateFiles.recreate(stopFile), own.value() + " " + meters.withheld() + "\n");
+      Files.writeString(
+          PrivateFiles.recreate(stopFile), own.value() + " " + meters.withheld() + "\n");
     } catch (IOException e) {
-      LOG.warn("could not write {}, so the next start counts this stop as a crash: {}", stopFile, e.toString());
+      LOG.warn(
+          "could not write {}, so the next start counts this stop as a crash: {}",
+          stopFile,
+          e.toString());
     }
   }
 
@@ -136,7 +143,10 @@ final class SkipWatch {
       long values = AbandonedRanges.valuesMax(member, process);
       meters.add(SkipCause.CRASH, values);
       if (values > 0) {
-        LOG.info("incarnation {} ended without stopping, which skipped at most {} values of sequences", process, values);
+        LOG.info(
+            "incarnation {} ended without stopping, which skipped at most {} values of sequences",
+            process,
+            values);
       }
     } catch (RuntimeException e) {
       LOG.info("could not count the values that incarnation {} skipped: {}", process, e.toString());

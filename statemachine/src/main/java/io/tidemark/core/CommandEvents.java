@@ -1,10 +1,5 @@
 package io.tidemark.core;
-import java.util.List;
-import io.tidemark.core.value.FieldChange;
-import io.tidemark.core.value.FeatureLevel;
 
-import io.tidemark.access.Grant;
-import io.tidemark.access.NamePattern;
 import io.tidemark.core.access.AccessCommand;
 import io.tidemark.core.access.AccessOutcome;
 import io.tidemark.core.access.ApiKeyRecord;
@@ -39,10 +34,12 @@ import io.tidemark.core.state.Transition;
 import io.tidemark.core.tenant.TenantCommand;
 import io.tidemark.core.transaction.TransactionEvents;
 import io.tidemark.core.transaction.TransactionOutcome;
+import io.tidemark.core.value.FeatureLevel;
+import io.tidemark.core.value.FieldChange;
 import io.tidemark.core.value.NamespaceName;
 import io.tidemark.core.value.TenantId;
+import java.util.List;
 import java.util.Locale;
-import java.util.stream.Collectors;
 
 /**
  * Derives audit events from the outcomes of commands. It records changes made by users and
@@ -53,7 +50,8 @@ final class CommandEvents {
   private CommandEvents() {}
 
   /** Records the events of a successful command that changed the state. */
-  static void recordEvents(Transition transition, Envelope envelope, Outcome outcome, List<FieldChange> changes) {
+  static void recordEvents(
+      Transition transition, Envelope envelope, Outcome outcome, List<FieldChange> changes) {
     IdEvents.endMinutesOccasionally(transition, envelope);
     Actor actor = EventRules.actor(transition, envelope);
     switch (outcome) {
@@ -108,7 +106,13 @@ final class CommandEvents {
         if (envelope.command() instanceof LimitCommand.SetLimits c && c.secondSpellings()) {
           facts.put("second_spellings", "allowed");
         }
-        EventChain.addChange(transition, ofCluster(actor), "limits.changed", transition.cluster().clusterId(), facts, changes);
+        EventChain.addChange(
+            transition,
+            ofCluster(actor),
+            "limits.changed",
+            transition.cluster().clusterId(),
+            facts,
+            changes);
       }
       case LeaseOutcome.Leased o when !o.renewed() ->
           lease(transition, actor, "lease.acquired", envelope.command(), o.lease().token());
@@ -121,7 +125,11 @@ final class CommandEvents {
 
   /** Records final states and manual retries. Failed calls are retried and produce no event. */
   private static void compensation(
-      Transition transition, Actor actor, Command command, CompensationOutcome outcome, List<FieldChange> changes) {
+      Transition transition,
+      Actor actor,
+      Command command,
+      CompensationOutcome outcome,
+      List<FieldChange> changes) {
     switch (outcome) {
       case CompensationOutcome.CompensationStored o when !o.replayed() -> {
         CompensationState state = o.compensation().state();
@@ -155,7 +163,11 @@ final class CommandEvents {
   }
 
   private static void access(
-      Transition transition, Actor actor, Command command, AccessOutcome outcome, List<FieldChange> changes) {
+      Transition transition,
+      Actor actor,
+      Command command,
+      AccessOutcome outcome,
+      List<FieldChange> changes) {
     switch (outcome) {
       case AccessOutcome.ApiKeyStored o when command instanceof AccessCommand.ResetRootKey ->
           add(transition, actor, "access.reset", o.key().id(), none());
@@ -178,19 +190,41 @@ final class CommandEvents {
       case AccessOutcome.TenantStored o -> {
         TenantId name = o.tenant().name();
         switch (command) {
-          case TenantCommand.SetSuspended c -> add(transition, actor, c.suspended() ? "tenant.suspended" : "tenant.resumed", name, none());
+          case TenantCommand.SetSuspended c ->
+              add(
+                  transition,
+                  actor,
+                  c.suspended() ? "tenant.suspended" : "tenant.resumed",
+                  name,
+                  none());
           case TenantCommand.Undelete _ -> add(transition, actor, "tenant.undeleted", name, none());
           default -> {
             // A root key may act in one tenant while it changes the quotas of another.
-            boolean foreign = !actor.tenant().equals(name) && transition.featureLevel() >= FeatureLevel.DESCRIBED_CHANGES;
-            stored(transition, foreign ? ofCluster(actor) : actor, "tenant", o.created(), name, none(), changes);
+            boolean foreign =
+                !actor.tenant().equals(name)
+                    && transition.featureLevel() >= FeatureLevel.DESCRIBED_CHANGES;
+            stored(
+                transition,
+                foreign ? ofCluster(actor) : actor,
+                "tenant",
+                o.created(),
+                name,
+                none(),
+                changes);
           }
         }
       }
       case AccessOutcome.TenantDeleted o ->
           add(transition, actor, "tenant.deleted", o.tenant(), none());
       case TokenOutcome.TokenIssuerStored o ->
-          stored(transition, actor, "token_issuer", o.created(), o.tokenIssuer().name(), claims(o.tokenIssuer().trusted().claims()), changes);
+          stored(
+              transition,
+              actor,
+              "token_issuer",
+              o.created(),
+              o.tokenIssuer().name(),
+              claims(o.tokenIssuer().trusted().claims()),
+              changes);
       case TokenOutcome.TokenIssuerDeleted o ->
           add(transition, actor, "token_issuer.deleted", o.name(), none());
       case AccessOutcome.ApiKeyUseNoted ignored -> {}
@@ -214,11 +248,19 @@ final class CommandEvents {
     return new Actor(TenantId.DEFAULT, actor.principal(), actor.requestId(), actor.clockMillis());
   }
 
-  private static void stored(Transition transition, Actor actor, String subject, boolean created, Object object, EventText facts, List<FieldChange> changes) {
+  private static void stored(
+      Transition transition,
+      Actor actor,
+      String subject,
+      boolean created,
+      Object object,
+      EventText facts,
+      List<FieldChange> changes) {
     if (created) {
       add(transition, actor, subject + ".created", object, facts);
     } else {
-      EventChain.addChange(transition, actor, subject + ".changed", object.toString(), facts, changes);
+      EventChain.addChange(
+          transition, actor, subject + ".changed", object.toString(), facts, changes);
     }
   }
 

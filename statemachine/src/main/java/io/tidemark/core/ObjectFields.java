@@ -1,5 +1,4 @@
 package io.tidemark.core;
-import io.tidemark.core.namespace.FormerRetention;
 
 import io.tidemark.access.Grants;
 import io.tidemark.access.NamePattern;
@@ -15,6 +14,7 @@ import io.tidemark.core.compensation.CompensationCommand;
 import io.tidemark.core.compensation.DestinationRecord;
 import io.tidemark.core.limit.LimitCommand;
 import io.tidemark.core.namespace.Form;
+import io.tidemark.core.namespace.FormerRetention;
 import io.tidemark.core.namespace.NamespaceCommand;
 import io.tidemark.core.namespace.NamespaceRecord;
 import io.tidemark.core.namespace.NamespaceRule;
@@ -78,7 +78,8 @@ final class ObjectFields {
       case TokenCommand.RenewTokenIssuerKeys c -> ofTokenIssuer(view, c.name(), envelope.tenant());
       case CompensationCommand.PutDestination c ->
           ofDestination(
-              view.table(DestinationRecord.TABLE).get(new NamespaceKey(envelope.tenant(), c.name())));
+              view.table(DestinationRecord.TABLE)
+                  .get(new NamespaceKey(envelope.tenant(), c.name())));
       case LimitCommand.SetLimits _ -> ofLimits(transition.limits(), view);
       default -> NONE;
     };
@@ -108,8 +109,12 @@ final class ObjectFields {
   /** Lists grants as events do. */
   static String text(Grants grants) {
     return grants.list().stream()
-        .map(grant -> grant.role().word() + " "
-                + grant.namespaces().stream().map(NamePattern::text).collect(Collectors.joining(",")))
+        .map(grant ->
+            grant.role().word()
+                + " "
+                + grant.namespaces().stream()
+                    .map(NamePattern::text)
+                    .collect(Collectors.joining(",")))
         .collect(Collectors.joining("; "));
   }
 
@@ -131,7 +136,8 @@ final class ObjectFields {
     }
     FormerRetention former = namespace.formerRetention();
     if (!former.equals(FormerRetention.NONE)) {
-      fields.show("former_retention", Objects.requireNonNullElse(duration(former.millis()), "forever"));
+      fields.show(
+          "former_retention", Objects.requireNonNullElse(duration(former.millis()), "forever"));
     }
     return fields
         .show("retention", duration(rule.retentionMillis()))
@@ -202,7 +208,8 @@ final class ObjectFields {
             .conceal("claims", trusted.claims());
     if (!trusted.keysFrom().isEmpty()) {
       // The user info and the query may be credentials.
-      String shown = trusted.keysFrom().replaceFirst("//[^/?]*@", "//").replaceFirst("(?s)\\?.*", "?...");
+      String shown =
+          trusted.keysFrom().replaceFirst("//[^/?]*@", "//").replaceFirst("(?s)\\?.*", "?...");
       fields.fields.put("jwks_uri", new Field(trusted.keysFrom(), shown));
     }
     if (!stored.tenant().equals(reader)) {

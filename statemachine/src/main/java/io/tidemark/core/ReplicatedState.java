@@ -1,10 +1,9 @@
 package io.tidemark.core;
-import io.tidemark.core.command.Effects;
-import io.tidemark.core.value.FieldChange;
 
 import io.tidemark.core.access.TenantRecord;
 import io.tidemark.core.archive.ArchiveRules;
 import io.tidemark.core.command.Command;
+import io.tidemark.core.command.Effects;
 import io.tidemark.core.command.Entry;
 import io.tidemark.core.command.Envelope;
 import io.tidemark.core.command.Outcome;
@@ -24,6 +23,7 @@ import io.tidemark.core.state.ClusterRecord;
 import io.tidemark.core.state.Tables;
 import io.tidemark.core.state.Transition;
 import io.tidemark.core.value.FeatureLevel;
+import io.tidemark.core.value.FieldChange;
 import io.tidemark.core.value.IncarnationNumber;
 import io.tidemark.core.value.LogPosition;
 import io.tidemark.core.value.Membership;
@@ -114,7 +114,9 @@ public final class ReplicatedState {
           new Reply(
               envelope.incarnation(),
               envelope.nonce(),
-              transition.replicatedTimeMillis(), outcome, Effects.of(changes, transition.takeSkips())));
+              transition.replicatedTimeMillis(),
+              outcome,
+              Effects.of(changes, transition.takeSkips())));
     }
     transition.finish(position);
     return List.copyOf(replies);

@@ -1,6 +1,6 @@
 package io.tidemark.tools.event;
-import io.tidemark.core.value.FieldChange;
 
+import io.tidemark.core.value.FieldChange;
 import io.tidemark.http.api.event.Event;
 import io.tidemark.http.json.ApiJson;
 import io.tidemark.server.command.ExitCode;
@@ -119,7 +119,9 @@ final class EventsListCommand implements Callable<Integer> {
     List<Event.ChangedField> changes = event.changes();
     return changes == null
         ? ids(event)
-        : changes.stream().map(each -> new FieldChange(each.field(), each.from(), each.to()).toString()).collect(Collectors.joining(", "));
+        : changes.stream()
+            .map(each -> new FieldChange(each.field(), each.from(), each.to()).toString())
+            .collect(Collectors.joining(", "));
   }
 
   private static @Nullable String ids(Event event) {

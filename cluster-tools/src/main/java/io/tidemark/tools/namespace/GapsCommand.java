@@ -101,7 +101,8 @@ public final class GapsCommand implements Callable<Integer> {
         new StringBuilder(
             "\n%d issued, %d explained, ".formatted(report.issued(), report.explained()));
     if (report.unconfirmed() != null) {
-      text.append(report.unconfirmed()).append(" reserved without a document (issued or skipped), ");
+      text.append(report.unconfirmed())
+          .append(" reserved without a document (issued or skipped), ");
     }
     if (report.external() > 0) {
       text.append(report.external()).append(" external, ");

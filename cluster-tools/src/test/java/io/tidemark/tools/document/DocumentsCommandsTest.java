@@ -149,7 +149,8 @@ final class DocumentsCommandsTest {
 
   @Test
   void theGapReportDoesNotCallReservedNumbersIssued() {
-    node.first("""
+    node.first(
+        """
         {"name":"orders","issued":"0","unconfirmed":"3546","explained":"0","gaps":[]}\
         """);
     String table = run("gaps", "orders").out();

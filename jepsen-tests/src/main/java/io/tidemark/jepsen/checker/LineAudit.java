@@ -28,7 +28,7 @@ public final class LineAudit {
   public static long reportedTotal(JsonNode audit) {
     return audit.path("issued").asLong()
         + audit.path("unconfirmed").asLong(0)
- + audit.path("explained").asLong()
+        + audit.path("explained").asLong()
         + audit.path("unexplained").asLong()
         + audit.path("external").asLong();
   }

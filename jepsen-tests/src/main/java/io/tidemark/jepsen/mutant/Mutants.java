@@ -42,7 +42,10 @@ public final class Mutants {
                         return context
                             .proposer()
                             .propose(command, RequestContext.ofNode(namespace.tenant()))
-                            .thenApply(proposal -> conclude(proposal, line, countMin));
+                            .thenApply(proposal -> {
+                              ReservationResult.countIfLost(context, proposal, wanted);
+                              return conclude(proposal, line, countMin);
+                            });
                     """,
                     """
                         LineKey key = new LineKey(namespace.tenant(), namespace.number(), line.label());

@@ -172,7 +172,7 @@ record RegisterCalls(String namespace, String series) {
         page -> {
           audit.put("issued", page.path("issued").asLong());
           audit.put("unconfirmed", page.path("unconfirmed").asLong(0));
- audit.put("explained", page.path("explained").asLong());
+          audit.put("explained", page.path("explained").asLong());
           audit.put("unexplained", page.path("unexplained").asLong());
           audit.put("external", page.path("external").asLong());
           copy(page.path("gaps"), gaps, "first", "last", "count", "cause", "explained");

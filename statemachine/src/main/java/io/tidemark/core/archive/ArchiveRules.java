@@ -1,8 +1,4 @@
 package io.tidemark.core.archive;
-import java.util.List;
-import java.util.Objects;
-import java.util.stream.Stream;
-import io.tidemark.core.value.FieldChange;
 
 import io.tidemark.core.archive.ArchiveRecord.Pending;
 import io.tidemark.core.archive.ArchiveRecord.RestoreMark;
@@ -18,7 +14,11 @@ import io.tidemark.core.incarnation.IncarnationCommand;
 import io.tidemark.core.state.OneRow;
 import io.tidemark.core.state.Tables;
 import io.tidemark.core.state.Transition;
+import io.tidemark.core.value.FieldChange;
 import io.tidemark.core.value.TenantId;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -193,18 +193,23 @@ public final class ArchiveRules {
     Pending pending = next.pending();
     ArchiveMode mode = pending == null ? next.mode() : pending.mode();
     EventChain.Actor caller = EventRules.actor(transition, envelope);
-    EventChain.addChange( transition, new EventChain.Actor(
+    EventChain.addChange(
+        transition,
+        new EventChain.Actor(
             TenantId.DEFAULT, caller.principal(), caller.requestId(), caller.clockMillis()),
         action,
         next.id(),
-        new EventText().put("mode", mode.word()), changes(ArchiveRecord.of(transition.view()), next));
+        new EventText().put("mode", mode.word()),
+        changes(ArchiveRecord.of(transition.view()), next));
     return store(next);
   }
 
   private static List<FieldChange> changes(@Nullable ArchiveRecord before, ArchiveRecord next) {
     return Stream.of(
-            new FieldChange("mode", before == null ? null : before.mode().word(), next.mode().word()),
-            new FieldChange("pending_mode", before == null ? null : pendingMode(before), pendingMode(next)))
+            new FieldChange(
+                "mode", before == null ? null : before.mode().word(), next.mode().word()),
+            new FieldChange(
+                "pending_mode", before == null ? null : pendingMode(before), pendingMode(next)))
         .filter(change -> !Objects.equals(change.from(), change.to()))
         .toList();
   }

@@ -1,8 +1,8 @@
 package io.tidemark.core.command;
-import java.util.Objects;
-import org.jspecify.annotations.Nullable;
 
 import io.tidemark.core.value.IncarnationNumber;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The reply to one command. The proposer checks the echoed fields before it trusts the outcome.
@@ -12,10 +12,15 @@ import io.tidemark.core.value.IncarnationNumber;
  * @param replicatedTimeMillis replicated time after the command
  */
 public record Reply(
-    IncarnationNumber incarnation, long nonce, long replicatedTimeMillis, Outcome outcome, Effects effects) {
+    IncarnationNumber incarnation,
+    long nonce,
+    long replicatedTimeMillis,
+    Outcome outcome,
+    Effects effects) {
 
   /** Creates a reply as it is sent, which is without effects. */
-  public Reply(IncarnationNumber incarnation, long nonce, long replicatedTimeMillis, Outcome outcome) {
+  public Reply(
+      IncarnationNumber incarnation, long nonce, long replicatedTimeMillis, Outcome outcome) {
     this(incarnation, nonce, replicatedTimeMillis, outcome, Effects.NONE);
   }
 

@@ -1,5 +1,4 @@
 package io.tidemark.core.compensation;
-import io.tidemark.core.value.FeatureLevel;
 
 import io.tidemark.access.Permission;
 import io.tidemark.core.access.AccessRules;
@@ -9,6 +8,7 @@ import io.tidemark.core.command.Outcome;
 import io.tidemark.core.command.Outcome.Rejected;
 import io.tidemark.core.command.RejectionReason;
 import io.tidemark.core.state.Transition;
+import io.tidemark.core.value.FeatureLevel;
 import io.tidemark.core.value.NamespaceKey;
 import io.tidemark.core.value.TenantId;
 import java.util.ArrayList;
@@ -53,10 +53,13 @@ public final class DestinationRules {
               now + DestinationRecord.OVERLAP_MILLIS,
               now);
     } else {
-      if (command.url().equals(stored.url()) && transition.featureLevel() >= FeatureLevel.DESCRIBED_CHANGES) {
+      if (command.url().equals(stored.url())
+          && transition.featureLevel() >= FeatureLevel.DESCRIBED_CHANGES) {
         return new CompensationOutcome.DestinationPut(command.name(), stored, false);
       }
-      next = new DestinationRecord( command.url(), stored.secret(), stored.former(), stored.formerEndMillis(), now);
+      next =
+          new DestinationRecord(
+              command.url(), stored.secret(), stored.former(), stored.formerEndMillis(), now);
     }
     transition.put(DestinationRecord.TABLE, key, next);
     return new CompensationOutcome.DestinationPut(command.name(), next, stored == null);

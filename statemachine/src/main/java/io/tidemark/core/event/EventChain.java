@@ -1,15 +1,15 @@
 package io.tidemark.core.event;
-import java.util.List;
-import io.tidemark.core.value.FieldChange;
-import io.tidemark.core.value.FeatureLevel;
 
 import io.tidemark.core.fault.BrokenInvariantException;
 import io.tidemark.core.state.EventHead;
 import io.tidemark.core.state.Transition;
+import io.tidemark.core.value.FeatureLevel;
+import io.tidemark.core.value.FieldChange;
 import io.tidemark.core.value.Sha256;
 import io.tidemark.core.value.TenantId;
 import java.time.Instant;
 import java.util.HexFormat;
+import java.util.List;
 
 /**
  * Appends events in log order, with identical bytes on every node.
@@ -55,15 +55,25 @@ public final class EventChain {
   }
 
   /**
-   * Appends the event of a change, with the former and the new value of each field. If no field
-   * has changed, there is no event.
+   * Appends the event of a change, with the former and the new value of each field. If no field has
+   * changed, there is no event.
    */
   public static void addChange(
-      Transition transition, Actor actor, String action, String object, EventText facts, List<FieldChange> changes) {
+      Transition transition,
+      Actor actor,
+      String action,
+      String object,
+      EventText facts,
+      List<FieldChange> changes) {
     if (transition.featureLevel() < FeatureLevel.DESCRIBED_CHANGES) {
       add(transition, actor, action, object, facts);
     } else if (!changes.isEmpty()) {
-      add(transition, actor, action, object, facts.put("changes", changes.stream().map(EventChain::text).toList()));
+      add(
+          transition,
+          actor,
+          action,
+          object,
+          facts.put("changes", changes.stream().map(EventChain::text).toList()));
     }
   }
 

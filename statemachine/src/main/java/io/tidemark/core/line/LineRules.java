@@ -1,5 +1,4 @@
 package io.tidemark.core.line;
-import io.tidemark.core.value.SkipCause;
 
 import io.tidemark.core.command.Envelope;
 import io.tidemark.core.command.Outcome;
@@ -20,6 +19,7 @@ import io.tidemark.core.value.IdRange;
 import io.tidemark.core.value.IncarnationNumber;
 import io.tidemark.core.value.NamespaceName;
 import io.tidemark.core.value.PeriodLabel;
+import io.tidemark.core.value.SkipCause;
 import io.tidemark.core.value.TenantId;
 import io.tidemark.core.value.TimeWindow;
 import org.jspecify.annotations.Nullable;

@@ -1,5 +1,4 @@
 package io.tidemark.core.line;
-import io.tidemark.core.value.SkipCause;
 
 import io.tidemark.core.command.Envelope;
 import io.tidemark.core.command.Outcome;
@@ -15,6 +14,7 @@ import io.tidemark.core.state.Transition;
 import io.tidemark.core.value.DocumentDetails;
 import io.tidemark.core.value.FeatureLevel;
 import io.tidemark.core.value.FieldFault;
+import io.tidemark.core.value.SkipCause;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -197,7 +197,8 @@ public final class SkipRules {
   }
 
   /** The values of the other causes may have been issued elsewhere. */
-  private static void noteRaise(Transition transition, LineCommand.SkipValues command, long values) {
+  private static void noteRaise(
+      Transition transition, LineCommand.SkipValues command, long values) {
     if (command.cause() == GapRecord.Cause.RAISED) {
       transition.noteSkip(SkipCause.RAISE, values);
     }

@@ -1,5 +1,4 @@
 package io.tidemark.core.series;
-import io.tidemark.core.value.SkipCause;
 
 import io.tidemark.core.command.Envelope;
 import io.tidemark.core.command.Outcome;
@@ -16,6 +15,7 @@ import io.tidemark.core.state.HistoryLimits;
 import io.tidemark.core.state.Transition;
 import io.tidemark.core.value.NamespaceKey;
 import io.tidemark.core.value.RequestHash;
+import io.tidemark.core.value.SkipCause;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -235,7 +235,7 @@ public final class SeriesRules {
           : notRaised(0, from);
     }
     transition.noteSkip(SkipCause.RAISE, (to - from) / rule.step());
- Rejected refusal = store(key, stored, command.series(), to, true, ProposalId.of(envelope));
+    Rejected refusal = store(key, stored, command.series(), to, true, ProposalId.of(envelope));
     return refusal != null ? refusal : new LineOutcome.HighWaterMarkRaised(from, to);
   }
 

@@ -1,9 +1,6 @@
 package io.tidemark.core.state;
-import java.util.List;
-import java.util.stream.Stream;
-import io.tidemark.core.command.Effects;
-import io.tidemark.core.value.SkipCause;
 
+import io.tidemark.core.command.Effects;
 import io.tidemark.core.command.Entry;
 import io.tidemark.core.command.Envelope;
 import io.tidemark.core.command.Outcome;
@@ -16,12 +13,15 @@ import io.tidemark.core.value.LogPosition;
 import io.tidemark.core.value.Membership;
 import io.tidemark.core.value.NodeName;
 import io.tidemark.core.value.RequestHash;
+import io.tidemark.core.value.SkipCause;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -137,7 +137,10 @@ public final class Transition {
     undo.clear();
   }
 
-  /** Notes values that the current command skips, unless it is rejected. No decision depends on them. */
+  /**
+   * Notes values that the current command skips, unless it is rejected. No decision depends on
+   * them.
+   */
   public void noteSkip(SkipCause cause, long values) {
     List<Effects.Skip> earlier = skips;
     skips = Stream.concat(earlier.stream(), Stream.of(new Effects.Skip(cause, values))).toList();

@@ -1,6 +1,4 @@
 package io.tidemark.core.time;
-import java.util.List;
-import io.tidemark.core.value.FieldChange;
 
 import io.tidemark.core.access.AccessCommand;
 import io.tidemark.core.archive.ArchiveCommand;
@@ -23,9 +21,11 @@ import io.tidemark.core.state.OneRow;
 import io.tidemark.core.state.TimeStepRecord;
 import io.tidemark.core.state.Transition;
 import io.tidemark.core.value.FeatureLevel;
+import io.tidemark.core.value.FieldChange;
 import io.tidemark.core.value.TenantId;
 import io.tidemark.core.window.WindowCommand;
 import java.time.Instant;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Decides time commands, and refuses others while {@link Transition} holds a step. */
@@ -89,9 +89,15 @@ public final class TimeRules {
       transition.put(
           TimeStepRecord.TABLE, OneRow.KEY, step.withLimit(millis, recordsChoice && !resets));
       long former = step.limitsJumps(transition.featureLevel()) ? 0 : step.limitMillis();
-      EventChain.addChange(transition, actor(transition, envelope), "time.limited", transition.cluster().clusterId(),
+      EventChain.addChange(
+          transition,
+          actor(transition, envelope),
+          "time.limited",
+          transition.cluster().clusterId(),
           new EventText().put("step_limit_millis", limit.millis()),
-          List.of(new FieldChange("step_limit_millis", Long.toString(former), Long.toString(limit.millis()))));
+          List.of(
+              new FieldChange(
+                  "step_limit_millis", Long.toString(former), Long.toString(limit.millis()))));
     }
     return running(transition);
   }
@@ -112,7 +118,12 @@ public final class TimeRules {
     }
     long stepMillis = step.heldMillis() - transition.replicatedTimeMillis();
     transition.takeHeldStep();
-    EventChain.add(transition, actor(transition, envelope), "time.accepted", transition.cluster().clusterId(), new EventText().put("step_millis", stepMillis));
+    EventChain.add(
+        transition,
+        actor(transition, envelope),
+        "time.accepted",
+        transition.cluster().clusterId(),
+        new EventText().put("step_millis", stepMillis));
     return running(transition);
   }
 
@@ -123,6 +134,7 @@ public final class TimeRules {
 
   private static Actor actor(Transition transition, Envelope envelope) {
     Actor caller = EventRules.actor(transition, envelope);
-    return new Actor(TenantId.DEFAULT, caller.principal(), caller.requestId(), caller.clockMillis());
+    return new Actor(
+        TenantId.DEFAULT, caller.principal(), caller.requestId(), caller.clockMillis());
   }
 }

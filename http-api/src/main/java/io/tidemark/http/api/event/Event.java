@@ -36,7 +36,7 @@ public record Event(
     @Nullable String outcome,
     @Nullable String requestId,
     @Nullable List<ChangedField> changes,
- @Nullable List<PrintedIds> ids,
+    @Nullable List<PrintedIds> ids,
     @Nullable Object lost,
     @Nullable Object forked) {
 

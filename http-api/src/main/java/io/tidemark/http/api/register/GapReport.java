@@ -1,6 +1,6 @@
 package io.tidemark.http.api.register;
-import com.fasterxml.jackson.annotation.JsonInclude;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import io.swagger.v3.oas.annotations.media.Schema;
 import io.tidemark.core.value.NamespaceName;
 import io.tidemark.http.api.Page;
@@ -39,7 +39,7 @@ public record GapReport(
     @Nullable String period,
     @Nullable String series,
     @LongAsString long issued,
- @JsonInclude(JsonInclude.Include.NON_NULL) @LongAsString @Nullable Long unconfirmed,
+    @JsonInclude(JsonInclude.Include.NON_NULL) @LongAsString @Nullable Long unconfirmed,
     @LongAsString long explained,
     @LongAsString long unexplained,
     @LongAsString long external,
@@ -60,7 +60,8 @@ public record GapReport(
         name.value(),
         report.period().orElse(null),
         series,
-        report.issued(), report.unconfirmed() == 0 ? null : report.unconfirmed(),
+        report.issued(),
+        report.unconfirmed() == 0 ? null : report.unconfirmed(),
         report.explained(),
         report.unexplained(),
         report.external(),

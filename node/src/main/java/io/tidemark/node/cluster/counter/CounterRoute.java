@@ -1,10 +1,10 @@
 package io.tidemark.node.cluster.counter;
-import io.tidemark.node.log.counter.CounterReason;
 
 import io.tidemark.core.value.NodeName;
 import io.tidemark.node.cluster.read.ReadIndexes;
 import io.tidemark.node.cluster.read.Rounds;
 import io.tidemark.node.log.counter.CounterCall;
+import io.tidemark.node.log.counter.CounterReason;
 import io.tidemark.node.log.counter.LeaderCounters;
 import java.util.List;
 import java.util.Map;

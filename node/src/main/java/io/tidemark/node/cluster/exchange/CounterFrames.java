@@ -1,7 +1,4 @@
 package io.tidemark.node.cluster.exchange;
-import io.tidemark.node.log.counter.CounterReason;
-import io.tidemark.node.log.counter.CounterResponse;
-import java.util.stream.Stream;
 
 import com.fasterxml.jackson.annotation.JsonFormat;
 import io.tidemark.core.value.IdRange;
@@ -10,14 +7,16 @@ import io.tidemark.core.value.NamespaceName;
 import io.tidemark.core.value.PeriodLabel;
 import io.tidemark.core.value.TenantId;
 import io.tidemark.core.value.TimeWindow;
+import io.tidemark.node.log.counter.CounterReason;
 import io.tidemark.node.log.counter.CounterRequest;
 import io.tidemark.node.log.counter.CounterRequest.Read;
 import io.tidemark.node.log.counter.CounterRequest.Release;
 import io.tidemark.node.log.counter.CounterRequest.Skip;
 import io.tidemark.node.log.counter.CounterRequest.Take;
+import io.tidemark.node.log.counter.CounterResponse;
 import io.tidemark.node.log.counter.CounterValues;
 import java.util.List;
-import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -152,7 +151,13 @@ public final class CounterFrames {
    */
   @JsonFormat(shape = JsonFormat.Shape.ARRAY)
   record Result(
-      int index, long first, long end, long step, long replicatedMillis, boolean mayFollowRaise, @Nullable String reason) {
+      int index,
+      long first,
+      long end,
+      long step,
+      long replicatedMillis,
+      boolean mayFollowRaise,
+      @Nullable String reason) {
 
     static Result of(int index, CounterResponse response) {
       String reason = response.reason() == CounterReason.HELD ? null : response.reason().name();
@@ -166,19 +171,26 @@ public final class CounterFrames {
           range.first(),
           range.end(),
           range.step(),
-          values.replicatedMillis(), values.mayFollowRaise(), reason);
+          values.replicatedMillis(),
+          values.mayFollowRaise(),
+          reason);
     }
 
     CounterResponse toResponse() {
       return step == 0
           ? CounterResponse.declined(reasonOr(CounterReason.NO_RESPONSE))
-          : CounterResponse.served(new CounterValues(new IdRange(first, end, step), replicatedMillis, mayFollowRaise), reasonOr(CounterReason.HELD));
+          : CounterResponse.served(
+              new CounterValues(new IdRange(first, end, step), replicatedMillis, mayFollowRaise),
+              reasonOr(CounterReason.HELD));
     }
 
     private CounterReason reasonOr(CounterReason usual) {
       return reason == null
           ? usual
-          : Stream.of(CounterReason.values()).filter(known -> known.name().equals(reason)).findAny().orElse(usual);
+          : Stream.of(CounterReason.values())
+              .filter(known -> known.name().equals(reason))
+              .findAny()
+              .orElse(usual);
     }
   }
 }

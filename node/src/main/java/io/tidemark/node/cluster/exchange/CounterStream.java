@@ -1,11 +1,11 @@
 package io.tidemark.node.cluster.exchange;
-import io.tidemark.node.log.counter.CounterReason;
 
 import io.tidemark.clock.Ticker;
 import io.tidemark.node.cluster.exchange.CounterFrames.Item;
 import io.tidemark.node.cluster.exchange.CounterFrames.Request;
 import io.tidemark.node.cluster.exchange.CounterFrames.Response;
 import io.tidemark.node.log.counter.CounterCall;
+import io.tidemark.node.log.counter.CounterReason;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

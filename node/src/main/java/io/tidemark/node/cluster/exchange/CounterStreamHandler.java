@@ -1,5 +1,4 @@
 package io.tidemark.node.cluster.exchange;
-import io.tidemark.node.log.counter.CounterReason;
 
 import io.tidemark.core.value.NodeName;
 import io.tidemark.node.cluster.exchange.CounterFrames.Request;
@@ -8,6 +7,7 @@ import io.tidemark.node.cluster.exchange.CounterFrames.Result;
 import io.tidemark.node.cluster.read.Rounds;
 import io.tidemark.node.cluster.tls.PeerTransport;
 import io.tidemark.node.log.counter.CounterCall;
+import io.tidemark.node.log.counter.CounterReason;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -1,5 +1,4 @@
 package io.tidemark.node.cluster.member;
-import io.tidemark.node.log.counter.CounterReason;
 
 import io.tidemark.clock.Ticker;
 import io.tidemark.core.value.NodeName;
@@ -14,6 +13,7 @@ import io.tidemark.node.cluster.read.Rounds;
 import io.tidemark.node.config.HostPort;
 import io.tidemark.node.log.StateReader;
 import io.tidemark.node.log.counter.CounterCall;
+import io.tidemark.node.log.counter.CounterReason;
 import io.tidemark.node.log.counter.LeaderCounters;
 import io.tidemark.node.log.counter.OrderedCounters;
 import io.tidemark.node.support.schedule.Recurring;

@@ -22,7 +22,7 @@ public enum NodeFile {
   DISK_HISTORY("disk-history"),
   ADDRESSES("addresses"),
   OTHER_CLUSTER("other-cluster"),
- LAST_STOP("last-stop"),
+  LAST_STOP("last-stop"),
   /** Exists while data is being set aside. The next open completes that. */
   SETTING_ASIDE("removing"),
   SET_ASIDE("removed"),

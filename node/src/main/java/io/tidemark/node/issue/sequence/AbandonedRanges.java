@@ -15,7 +15,6 @@ import io.tidemark.core.value.PeriodLabel;
 import io.tidemark.node.log.StateReader;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.function.BiPredicate;
 import org.jspecify.annotations.Nullable;

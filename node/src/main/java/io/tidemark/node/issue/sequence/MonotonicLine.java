@@ -1,5 +1,4 @@
 package io.tidemark.node.issue.sequence;
-import io.tidemark.node.log.counter.CounterReason;
 
 import io.tidemark.core.command.Command;
 import io.tidemark.core.line.LineCommand;
@@ -12,6 +11,7 @@ import io.tidemark.node.issue.period.PeriodSpan;
 import io.tidemark.node.issue.sequence.MonotonicRequests.Group;
 import io.tidemark.node.issue.support.IssuingContext;
 import io.tidemark.node.log.Proposal;
+import io.tidemark.node.log.counter.CounterReason;
 import io.tidemark.node.log.counter.CounterRequest.Take;
 import io.tidemark.node.service.request.RequestContext;
 import java.util.concurrent.CompletableFuture;
@@ -29,9 +29,9 @@ sealed interface MonotonicLine {
   @Nullable Take take(PeriodSpan span, Group group);
 
   /** Returns why {@link #take} returned null. */
- CounterReason reasonWithoutTake();
+  CounterReason reasonWithoutTake();
 
- /** Reserves no more than the group needs. */
+  /** Reserves no more than the group needs. */
   CompletableFuture<Proposal> propose(PeriodSpan span, Group group);
 
   /**
@@ -49,12 +49,12 @@ sealed interface MonotonicLine {
     }
 
     @Override
- public CounterReason reasonWithoutTake() {
- return CounterReason.RULE;
- }
+    public CounterReason reasonWithoutTake() {
+      return CounterReason.RULE;
+    }
 
- @Override
- public void requested() {
+    @Override
+    public void requested() {
       busy.record(namespace.key());
     }
 
@@ -95,12 +95,12 @@ sealed interface MonotonicLine {
     @Override
     public Kind kind() {
       return Kind.TIMESTAMP;
- }
+    }
 
- @Override
- public CounterReason reasonWithoutTake() {
- return CounterReason.CLOCK;
- }
+    @Override
+    public CounterReason reasonWithoutTake() {
+      return CounterReason.CLOCK;
+    }
 
     /** While the clock is in doubt, the leader's range may be old, and the log has the time. */
     @Override

@@ -150,7 +150,7 @@ final class MonotonicRequests {
   }
 
   /** Distributes a range among the requests of its group. Returns how many values are left over. */
- long assign(Group group, PeriodSpan span, IdRange range) {
+  long assign(Group group, PeriodSpan span, IdRange range) {
     try (var _ = lock.hold()) {
       settle(group);
       long offset = 0;
@@ -164,9 +164,9 @@ final class MonotonicRequests {
         } else {
           request.dealt = new Assigned(span, range, offset, request.count);
           offset += request.count;
- }
- }
- return range.count() - offset;
+        }
+      }
+      return range.count() - offset;
     }
   }
 

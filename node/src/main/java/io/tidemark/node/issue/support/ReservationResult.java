@@ -1,10 +1,10 @@
 package io.tidemark.node.issue.support;
-import io.tidemark.core.value.SkipCause;
 
 import io.tidemark.core.command.Outcome;
 import io.tidemark.core.command.RejectionReason;
 import io.tidemark.core.namespace.SequenceRule;
 import io.tidemark.core.value.NamespaceName;
+import io.tidemark.core.value.SkipCause;
 import io.tidemark.node.config.Limit;
 import io.tidemark.node.issue.period.PeriodClock;
 import io.tidemark.node.log.Proposal;

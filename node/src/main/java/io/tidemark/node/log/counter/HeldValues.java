@@ -42,8 +42,8 @@ final class HeldValues {
   boolean observeMark(long mark) {
     boolean moved = mark != end && end != 0;
     if (mark != end) {
- drop();
- next = mark;
+      drop();
+      next = mark;
       end = mark;
       mayFollowRaise = true;
     }

@@ -1,6 +1,4 @@
 package io.tidemark.node.log.counter;
-import io.tidemark.core.value.SkipCause;
-import java.util.function.ObjLongConsumer;
 
 import io.tidemark.clock.Ticker;
 import io.tidemark.core.line.LineCommand;
@@ -12,6 +10,7 @@ import io.tidemark.core.state.View;
 import io.tidemark.core.value.IdRange;
 import io.tidemark.core.value.NamespaceKey;
 import io.tidemark.core.value.PeriodLabel;
+import io.tidemark.core.value.SkipCause;
 import io.tidemark.layout.TimestampLayout;
 import io.tidemark.node.log.Proposal;
 import io.tidemark.node.log.StateReader;
@@ -28,6 +27,7 @@ import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
+import java.util.function.ObjLongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -58,7 +58,7 @@ final class LeaderCounter {
   private final BooleanSupplier inTerm;
   private final Function<LineCommand, CompletableFuture<Proposal>> proposer;
   private final ObjLongConsumer<SkipCause> skips;
- private final Ticker ticker;
+  private final Ticker ticker;
 
   private final BargingLock lock = new BargingLock();
   private final ReserveAhead ahead;
@@ -69,21 +69,23 @@ final class LeaderCounter {
   private boolean retired;
 
   /** Whether the line has timestamps, of which skipping any number loses nothing. */
- private boolean ofTimestamps;
+  private boolean ofTimestamps;
 
   LeaderCounter(
       NamespaceKey namespace,
       PeriodLabel label,
       StateReader state,
       BooleanSupplier inTerm,
-      Function<LineCommand, CompletableFuture<Proposal>> proposer, ObjLongConsumer<SkipCause> skips, Ticker ticker) {
+      Function<LineCommand, CompletableFuture<Proposal>> proposer,
+      ObjLongConsumer<SkipCause> skips,
+      Ticker ticker) {
     this.namespace = namespace;
     this.label = label;
     this.state = state;
     this.inTerm = inTerm;
     this.proposer = proposer;
     this.skips = skips;
- this.ticker = ticker;
+    this.ticker = ticker;
     this.ahead = new ReserveAhead(ticker.nanos());
   }
 
@@ -98,8 +100,8 @@ final class LeaderCounter {
           ahead.requested(take.count(), ticker.nanos());
         }
         queue.add(call);
- advance(afterwards);
- reportDropped();
+        advance(afterwards);
+        reportDropped();
       }
     }
     afterwards.forEach(Runnable::run);
@@ -116,10 +118,10 @@ final class LeaderCounter {
       retired |=
           !reserving && ahead.isIdle(ticker.nanos()) && (crowded || (held.count() == 0 && !shown));
       if (retired) {
- held.drop();
- reportDropped();
- }
- return retired;
+        held.drop();
+        reportDropped();
+      }
+      return retired;
     }
   }
 
@@ -184,7 +186,8 @@ final class LeaderCounter {
   }
 
   /** Serves up to this many requests, and stops at one that the range is too short for. */
-  private void serve(int requests, long replicatedMillis, CounterReason reason, List<Runnable> afterwards) {
+  private void serve(
+      int requests, long replicatedMillis, CounterReason reason, List<Runnable> afterwards) {
     for (int i = 0; i < requests; i++) {
       if (queue.element().request() instanceof Take take) {
         if (take.isStamped()) {
@@ -242,7 +245,7 @@ final class LeaderCounter {
             : range(open, missing, busy ? withReserve(open, missing, now) : missing, showsRanges);
     int covered = requests;
     reserving = true;
- ofTimestamps = stamped;
+    ofTimestamps = stamped;
     afterwards.add(() -> {
       var _ = proposer.apply(command).thenAccept(proposal -> conclude(command, proposal, covered));
     });
@@ -288,7 +291,7 @@ final class LeaderCounter {
       if (proposal instanceof Proposal.Decided(_, RangeReserved reserved, long replicatedMillis)
           && inTerm.getAsBoolean()) {
         // Timestamps may begin above the mark although nothing has moved that.
- if (held.observeMark(reserved.range().first()) && !ofTimestamps) {
+        if (held.observeMark(reserved.range().first()) && !ofTimestamps) {
           ahead.markMoved(ticker.nanos());
         }
         held.extend(reserved);
@@ -296,7 +299,10 @@ final class LeaderCounter {
       } else {
         // The nodes propose for themselves now, and learn the reason from the log.
         held.forget();
-        decline(covered, inTerm.getAsBoolean() ? CounterReason.REFILL_FAILED : CounterReason.NO_LEADER, afterwards);
+        decline(
+            covered,
+            inTerm.getAsBoolean() ? CounterReason.REFILL_FAILED : CounterReason.NO_LEADER,
+            afterwards);
         if (proposal instanceof Proposal.Unknown && command instanceof ReserveRange lost) {
           skips.accept(SkipCause.LOST_RESPONSE, lost.countWanted());
         }

@@ -1,10 +1,9 @@
 package io.tidemark.node.log.counter;
-import io.tidemark.core.value.SkipCause;
-import java.util.function.ObjLongConsumer;
 
 import io.tidemark.clock.Ticker;
 import io.tidemark.core.value.NamespaceKey;
 import io.tidemark.core.value.PeriodLabel;
+import io.tidemark.core.value.SkipCause;
 import io.tidemark.node.log.Proposal;
 import io.tidemark.node.log.Proposer;
 import io.tidemark.node.log.StateReader;
@@ -14,6 +13,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.LongSupplier;
+import java.util.function.ObjLongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,7 +30,7 @@ public final class LeaderCounters {
   private final Ticker ticker;
   private final AtomicReference<Term> current = new AtomicReference<>(new Term(-1));
   private volatile @Nullable Proposer proposer;
- private volatile ObjLongConsumer<SkipCause> skips = (_, _) -> {};
+  private volatile ObjLongConsumer<SkipCause> skips = (_, _) -> {};
 
   private record Line(NamespaceKey namespace, PeriodLabel label) {}
 
@@ -70,8 +70,8 @@ public final class LeaderCounters {
       if (now.number() == term) {
         serve(now, call);
       } else {
- call.decline(CounterReason.NO_LEADER);
- }
+        call.decline(CounterReason.NO_LEADER);
+      }
     }
   }
 
@@ -111,6 +111,8 @@ public final class LeaderCounters {
           return registered == null
               ? CompletableFuture.completedFuture(new Proposal.Refused("the node is starting"))
               : registered.propose(command, RequestContext.ofNode(line.namespace().tenant()));
-        }, (cause, values) -> skips.accept(cause, values), ticker);
+        },
+        (cause, values) -> skips.accept(cause, values),
+        ticker);
   }
 }

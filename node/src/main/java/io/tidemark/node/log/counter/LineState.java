@@ -31,7 +31,9 @@ record LineState(
     long index,
     long mark,
     long replicatedMillis,
-    @Nullable NamespaceRecord open, @Nullable CounterReason closedFor, boolean showsRanges,
+    @Nullable NamespaceRecord open,
+    @Nullable CounterReason closedFor,
+    boolean showsRanges,
     boolean hidesRange) {
 
   static LineState read(View view, NamespaceKey key, PeriodLabel label) {
@@ -43,12 +45,14 @@ record LineState(
             : view.table(LineRecord.TABLE)
                 .get(new LineKey(key.tenant(), namespace.number(), label));
     boolean showsRanges = cluster.featureLevel() >= FeatureLevel.DIRECT_INCREMENTS;
-    CounterReason closedFor = namespace == null ? CounterReason.CLOSED : whyClosed(view, namespace, label, line);
- return new LineState(
+    CounterReason closedFor =
+        namespace == null ? CounterReason.CLOSED : whyClosed(view, namespace, label, line);
+    return new LineState(
         cluster.applied().index(),
         line == null ? 0 : line.highWaterMark(),
         cluster.replicatedTimeMillis(),
-        closedFor == null ? namespace : null, closedFor,
+        closedFor == null ? namespace : null,
+        closedFor,
         showsRanges,
         showsRanges && (line == null || !line.showsRangeOf(cluster.applied().term())));
   }
@@ -63,7 +67,9 @@ record LineState(
     if (archive != null && archive.isGated()) {
       return CounterReason.ARCHIVE_SYNC;
     }
-    return line == null || ReplicatedState.mayIssue(new ScratchTables(view), namespace, label, line) ? null : CounterReason.CLOSED;
+    return line == null || ReplicatedState.mayIssue(new ScratchTables(view), namespace, label, line)
+        ? null
+        : CounterReason.CLOSED;
   }
 
   static boolean isOfTimestamps(NamespaceRecord namespace) {
@@ -75,7 +81,9 @@ record LineState(
     if (open == null) {
       return closedFor;
     }
-    return open.issuesAs(take.generation()) && isOfTimestamps(open) == take.isStamped() ? null : CounterReason.RULE_CHANGED;
+    return open.issuesAs(take.generation()) && isOfTimestamps(open) == take.isStamped()
+        ? null
+        : CounterReason.RULE_CHANGED;
   }
 
   /** Returns how many values a reservation could still get. */

@@ -3,7 +3,6 @@ package io.tidemark.node.log.counter;
 import io.tidemark.core.namespace.SequenceMode;
 import io.tidemark.core.namespace.SequenceRule;
 import io.tidemark.template.Template;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /**
@@ -16,8 +15,9 @@ public interface OrderedCounters {
   /**
    * Sends a request once.
    *
-   * @return completes normally, within a bounded time, on a thread that must not block. It has no values
-   * if the leader has declined or didn't respond; any values that it took are then burned
+   * @return completes normally, within a bounded time, on a thread that must not block. It has no
+   *     values if the leader has declined or didn't respond; any values that it took are then
+   *     burned
    */
   CompletableFuture<CounterResponse> submit(CounterRequest request);
 

@@ -1,5 +1,4 @@
 package io.tidemark.node.namespace.mark;
-import io.tidemark.node.log.counter.CounterResponse;
 
 import io.tidemark.core.line.LineCommand.LeaderSkip;
 import io.tidemark.core.line.LineKey;
@@ -12,6 +11,7 @@ import io.tidemark.core.value.PeriodLabel;
 import io.tidemark.node.log.ClusterState;
 import io.tidemark.node.log.LeaderTracker;
 import io.tidemark.node.log.counter.CounterRequest;
+import io.tidemark.node.log.counter.CounterResponse;
 import io.tidemark.node.log.counter.CounterValues;
 import io.tidemark.node.log.counter.OrderedCounters;
 import io.tidemark.node.service.request.Problem;
@@ -132,7 +132,8 @@ public record LeaderRanges(
     while (!leaderTracker.isLost() && leaderTracker.millisUntil(deadline) > 0) {
       Optional<CounterValues> response =
           counters
-              .submit(request).thenApply(CounterResponse::values)
+              .submit(request)
+              .thenApply(CounterResponse::values)
               .completeOnTimeout(
                   Optional.empty(), leaderTracker.millisUntil(deadline), TimeUnit.MILLISECONDS)
               .join();

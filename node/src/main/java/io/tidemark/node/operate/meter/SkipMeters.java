@@ -22,9 +22,12 @@ public final class SkipMeters {
 
   SkipMeters(MeterRegistry registry) {
     for (SkipCause cause : SkipCause.values()) {
-      counters.put(cause,
+      counters.put(
+          cause,
           Counter.builder("tidemark.skipped.values")
-              .description("Sequence values that are never issued; an upper bound for crash, failover and lost_response")
+              .description(
+                  "Sequence values that are never issued; an upper bound for crash, failover and"
+                      + " lost_response")
               .tag("cause", cause.name().toLowerCase(Locale.ROOT))
               .register(registry));
     }

@@ -3,8 +3,8 @@ package io.tidemark.node.register.gap;
 /** The totals of a gap report. Each number counts in exactly one. */
 enum Count {
   ISSUED,
- /** Reserved without a document, in a sequence that isn't gapless: issued or skipped. */
- UNCONFIRMED,
+  /** Reserved without a document, in a sequence that isn't gapless: issued or skipped. */
+  UNCONFIRMED,
   CANCELLED,
   /** Voided or expired. */
   VOIDED,

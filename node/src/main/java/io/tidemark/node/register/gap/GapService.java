@@ -94,7 +94,8 @@ public final class GapService {
     }
     return new Report(
         Optional.of(line.period()).filter(label -> !label.isEmpty()),
-        tally.total(Count.ISSUED), tally.total(Count.UNCONFIRMED),
+        tally.total(Count.ISSUED),
+        tally.total(Count.UNCONFIRMED),
         tally.total(Count.CANCELLED, Count.VOIDED, Count.OPEN, Count.SKIPPED),
         tally.total(Count.UNEXPLAINED),
         tally.total(Count.EXTERNAL),
@@ -300,7 +301,8 @@ public final class GapService {
    */
   public record Report(
       Optional<String> period,
-      long issued, long unconfirmed,
+      long issued,
+      long unconfirmed,
       long explained,
       long unexplained,
       long external,

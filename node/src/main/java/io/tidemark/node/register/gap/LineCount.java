@@ -33,9 +33,9 @@ import java.util.function.LongFunction;
  * Counts the numbers of one line in ascending order, a step at a time.
  *
  * <p>For a gapless sequence without dates it reads only the gaps, and all other numbers count as
- * issued. Otherwise it also reads the documents. Numbers without a date, such as those that an import skipped, may then
- * lie anywhere between the dates of the documents around them, and count if any such day is
- * selected.
+ * issued. Otherwise it also reads the documents. Numbers without a date, such as those that an
+ * import skipped, may then lie anywhere between the dates of the documents around them, and count
+ * if any such day is selected.
  */
 final class LineCount implements SlicedRead.Step {
 
@@ -126,7 +126,7 @@ final class LineCount implements SlicedRead.Step {
   private NavigableMap<Long, Optional<Document>> documents(View view) {
     NavigableMap<Long, Optional<Document>> documents = new TreeMap<>();
     if (report.selection().hasDates() || !namespace.isGapless()) {
- Register.scan(
+      Register.scan(
           view,
           namespace,
           series.isEmpty() ? null : series,

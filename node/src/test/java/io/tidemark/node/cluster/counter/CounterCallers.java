@@ -1,6 +1,4 @@
 package io.tidemark.node.cluster.counter;
-import io.tidemark.node.log.counter.CounterReason;
-import io.tidemark.node.log.counter.CounterResponse;
 
 import io.tidemark.core.command.Command;
 import io.tidemark.core.command.Outcome;
@@ -23,6 +21,7 @@ import io.tidemark.node.cluster.counter.CounterSimulation.Mutant;
 import io.tidemark.node.issue.TestingNode;
 import io.tidemark.node.log.Proposal;
 import io.tidemark.node.log.counter.CounterRequest;
+import io.tidemark.node.log.counter.CounterResponse;
 import io.tidemark.node.log.counter.CounterValues;
 import io.tidemark.node.log.counter.OrderedCounters;
 import io.tidemark.node.service.request.RequestContext;
@@ -96,7 +95,8 @@ final class CounterCallers {
             count,
             busy);
     leader
-        .submit(take).thenApply(CounterResponse::values)
+        .submit(take)
+        .thenApply(CounterResponse::values)
         .thenAccept(response -> {
           if (response.isPresent()) {
             history.issued(Path.TAKE, response.get().range(), count, floor);
@@ -285,7 +285,10 @@ final class CounterCallers {
 
   private static void ask(
       OrderedCounters leader, CounterRequest request, Consumer<CounterValues> then) {
-    leader.submit(request).thenApply(CounterResponse::values).thenAccept(response -> response.ifPresent(then));
+    leader
+        .submit(request)
+        .thenApply(CounterResponse::values)
+        .thenAccept(response -> response.ifPresent(then));
   }
 
   private Outcome commit(Command command, long nonce) {

@@ -1,6 +1,4 @@
 package io.tidemark.node.cluster.counter;
-import io.tidemark.node.log.counter.CounterReason;
-import io.tidemark.node.log.counter.CounterResponse;
 
 import io.tidemark.core.line.LineCommand.ReserveTimestamps;
 import io.tidemark.core.line.LineKey;
@@ -17,6 +15,7 @@ import io.tidemark.node.cluster.counter.CounterHistory.Path;
 import io.tidemark.node.cluster.counter.CounterSimulation.Mutant;
 import io.tidemark.node.issue.TestingNode;
 import io.tidemark.node.log.counter.CounterRequest;
+import io.tidemark.node.log.counter.CounterResponse;
 import io.tidemark.node.log.counter.OrderedCounters;
 import java.util.Random;
 import java.util.function.Consumer;
@@ -70,7 +69,8 @@ final class TimestampCallers {
             .submit(
                 CounterRequest.Take.ofTimestamps(
                     namespace.key(), namespace.generation(), count, sent))
-            .thenApply(CounterResponse::values).thenAccept(response -> {
+            .thenApply(CounterResponse::values)
+            .thenAccept(response -> {
               if (response.isPresent()) {
                 issued(Path.TAKE, response.get().range(), stamp, count, floor);
               } else if (random.nextInt(10) == 0) {
@@ -112,7 +112,8 @@ final class TimestampCallers {
         var _ =
             leader
                 .submit(new CounterRequest.Read(namespace.key(), PeriodLabel.NONE))
-                .thenApply(CounterResponse::values).thenAccept(response ->
+                .thenApply(CounterResponse::values)
+                .thenAccept(response ->
                     response.ifPresent(held ->
                         history.reported(Path.READ_AT_THE_LEADER, held.range().first(), floor)));
       } else {

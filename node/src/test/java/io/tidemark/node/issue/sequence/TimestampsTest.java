@@ -1,6 +1,4 @@
 package io.tidemark.node.issue.sequence;
-import io.tidemark.node.log.counter.CounterReason;
-import io.tidemark.node.log.counter.CounterResponse;
 
 import static io.tidemark.layout.TimestampLayout.counter;
 import static io.tidemark.layout.TimestampLayout.millis;
@@ -25,15 +23,15 @@ import io.tidemark.node.issue.TestingNode;
 import io.tidemark.node.issue.support.IssuingContext;
 import io.tidemark.node.log.FakeLog;
 import io.tidemark.node.log.counter.CounterCall;
+import io.tidemark.node.log.counter.CounterReason;
 import io.tidemark.node.log.counter.CounterRequest;
-import io.tidemark.node.log.counter.CounterValues;
+import io.tidemark.node.log.counter.CounterResponse;
 import io.tidemark.node.log.counter.LeaderCounters;
 import io.tidemark.node.log.counter.OrderedCounters;
 import io.tidemark.node.random.Records;
 import io.tidemark.node.service.request.Problem;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.BeforeEach;

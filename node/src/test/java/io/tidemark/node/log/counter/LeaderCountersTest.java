@@ -1,7 +1,4 @@
 package io.tidemark.node.log.counter;
-import java.util.ArrayList;
-import io.tidemark.node.log.counter.CounterReason;
-import io.tidemark.node.log.counter.CounterResponse;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -30,6 +27,7 @@ import io.tidemark.node.issue.TestingNode;
 import io.tidemark.node.log.FakeLog;
 import io.tidemark.node.log.Proposal;
 import io.tidemark.node.service.request.RequestContext;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -147,8 +145,8 @@ class LeaderCountersTest {
     term++;
     assertEquals(mark, take(1).first());
     term--;
- assertEquals(Optional.empty(), submit(taking(1)).join());
- assertEquals(CounterReason.NO_LEADER, lastReason);
+    assertEquals(Optional.empty(), submit(taking(1)).join());
+    assertEquals(CounterReason.NO_LEADER, lastReason);
   }
 
   @Test
@@ -206,8 +204,8 @@ class LeaderCountersTest {
 
     assertEquals(CounterReason.CLOSED, lastReason);
 
- store(acme);
- assertEquals(mark, take(1).first());
+    store(acme);
+    assertEquals(mark, take(1).first());
   }
 
   @Test
@@ -228,11 +226,11 @@ class LeaderCountersTest {
     orders = node.put("ranges", SequenceRule.DEFAULT);
     assertEquals(Optional.empty(), submit(taking(1)).join());
     assertEquals(CounterReason.RULE, lastReason);
- assertEquals(0, reservations());
- }
+    assertEquals(0, reservations());
+  }
 
- @Test
- void aReadWaitsForTheReservationInFlightAndOtherCountersDoNot() {
+  @Test
+  void aReadWaitsForTheReservationInFlightAndOtherCountersDoNot() {
     NamespaceRecord busy = orders;
     becomeBusy();
     orders = node.put("other", MONOTONIC);
@@ -253,8 +251,8 @@ class LeaderCountersTest {
     node.log.next(FakeLog.Fate.LOSE_REPLY);
     assertEquals(Optional.empty(), submit(taking(5)).join());
     assertEquals(CounterReason.REFILL_FAILED, lastReason);
- assertEquals(6, take(1).first());
- }
+    assertEquals(6, take(1).first());
+  }
 
   @Test
   void onlyOneReleaseAboveTheNextValueGetsTheRange() {
@@ -348,9 +346,10 @@ class LeaderCountersTest {
   private CompletableFuture<Optional<CounterValues>> submit(CounterRequest request) {
     CounterCall call = new CounterCall(request);
     counters.serve(term, List.of(call));
-    return call.response().thenApply(response -> {
- lastReason = response.reason();
- return response.values();
- });
+    return call.response()
+        .thenApply(response -> {
+          lastReason = response.reason();
+          return response.values();
+        });
   }
 }

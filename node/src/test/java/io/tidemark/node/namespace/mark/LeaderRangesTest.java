@@ -1,6 +1,4 @@
 package io.tidemark.node.namespace.mark;
-import io.tidemark.node.log.counter.CounterReason;
-import io.tidemark.node.log.counter.CounterResponse;
 
 import static io.tidemark.node.issue.TestingNode.problemOf;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -15,7 +13,9 @@ import io.tidemark.core.value.PeriodLabel;
 import io.tidemark.core.value.TimeWindow;
 import io.tidemark.node.cluster.peer.FakePeers;
 import io.tidemark.node.issue.TestingNode;
+import io.tidemark.node.log.counter.CounterReason;
 import io.tidemark.node.log.counter.CounterRequest;
+import io.tidemark.node.log.counter.CounterResponse;
 import io.tidemark.node.log.counter.LeaderCounters;
 import io.tidemark.node.log.counter.OrderedCounters;
 import io.tidemark.node.log.counter.TestCounters;
@@ -122,7 +122,8 @@ class LeaderRangesTest {
     OrderedCounters silent =
         _ -> {
           node.ticker.advanceMillis(1_000);
-          return CompletableFuture.completedFuture(CounterResponse.declined(CounterReason.NO_RESPONSE));
+          return CompletableFuture.completedFuture(
+              CounterResponse.declined(CounterReason.NO_RESPONSE));
         };
     marks = TestingMarks.of(node, new FakePeers(), silent);
     assertEquals(Problem.Code.NO_QUORUM, problemOf(() -> marks.position(orders)).code());

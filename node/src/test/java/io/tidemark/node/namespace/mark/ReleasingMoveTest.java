@@ -1,6 +1,4 @@
 package io.tidemark.node.namespace.mark;
-import io.tidemark.node.log.counter.CounterReason;
-import io.tidemark.node.log.counter.CounterResponse;
 
 import static io.tidemark.node.issue.TestingNode.problemOf;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -15,7 +13,9 @@ import io.tidemark.core.value.PeriodLabel;
 import io.tidemark.core.value.TimeWindow;
 import io.tidemark.node.cluster.peer.FakePeers;
 import io.tidemark.node.issue.TestingNode;
+import io.tidemark.node.log.counter.CounterReason;
 import io.tidemark.node.log.counter.CounterRequest;
+import io.tidemark.node.log.counter.CounterResponse;
 import io.tidemark.node.log.counter.CounterValues;
 import io.tidemark.node.log.counter.LeaderCounters;
 import io.tidemark.node.log.counter.OrderedCounters;
@@ -97,7 +97,9 @@ class ReleasingMoveTest {
   /** A leader that holds nothing answers up to the first release. */
   private OrderedCounters releasedByAnEarlierLeader() {
     AtomicBoolean released = new AtomicBoolean();
-    var nothing = CounterResponse.served(new CounterValues(new IdRange(1, 1, 1), 0, false), CounterReason.HELD);
+    var nothing =
+        CounterResponse.served(
+            new CounterValues(new IdRange(1, 1, 1), 0, false), CounterReason.HELD);
     return request ->
         released.getAndSet(released.get() || request instanceof CounterRequest.Release)
             ? counters.submit(request)
