@@ -746,5 +746,5 @@ final class NamespacesTest extends SharedServer {
             ORDERS,
             "{\"kind\":\"snowflake\",\"layout\":{\"preset\":\"sonyflake\",\"epoch\":\"2022-01-01T00:00:00Z\"}}"));
     assertEquals("sonyflake", ok(server.get(ORDERS)).at("/layout/preset").asString());
-    }
+  }
 }

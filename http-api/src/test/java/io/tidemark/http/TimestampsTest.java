@@ -1,15 +1,13 @@
 package io.tidemark.http;
-import io.tidemark.core.value.TenantId;
-import io.tidemark.access.Grant;
-import io.tidemark.node.service.Idempotency;
-import io.tidemark.access.Role;
-import io.tidemark.access.Grants;
-import io.tidemark.http.api.access.Key;
 
 import static io.tidemark.http.ProblemAssertions.assertProblem;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.tidemark.access.Grant;
+import io.tidemark.access.Grants;
+import io.tidemark.access.Role;
+import io.tidemark.core.value.TenantId;
 import io.tidemark.http.RunningServer.Reply;
 import java.time.Instant;
 import java.util.List;
@@ -103,7 +101,8 @@ final class TimestampsTest extends SharedServer {
 
   @Test
   void aTenantPaysForEachId() throws Exception {
-    server.node.keys.create("app", new TenantId("acme"), new Grants(List.of(new Grant(Role.ADMIN))));
+    server.node.keys.create(
+        "app", new TenantId("acme"), new Grants(List.of(new Grant(Role.ADMIN))));
     server.node.keys.create("root", TenantId.DEFAULT, Grants.ROOT);
     ok(server.put("/v1/tenants/acme", "{\"limits\":{\"ids_per_day\":3}}", "X-API-Key", "root"));
     String[] key = {"X-API-Key", "app"};

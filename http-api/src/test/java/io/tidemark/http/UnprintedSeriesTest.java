@@ -1,5 +1,4 @@
 package io.tidemark.http;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import static io.tidemark.http.ProblemAssertions.assertProblem;
 import static java.nio.charset.StandardCharsets.UTF_8;
@@ -200,7 +199,8 @@ final class UnprintedSeriesTest extends RegisterServer {
   void aSeedCanBeTriedFirst() throws Exception {
     ok(take("'ann','count':5"));
 
-    assertEquals("1 true", fields(ok(post("seed?dry_run=true", seeds("bob", 9))), "created dry_run"));
+    assertEquals(
+        "1 true", fields(ok(post("seed?dry_run=true", seeds("bob", 9))), "created dry_run"));
     assertTrue(ok(post("seed?dry_run=true", seeds("ann", 40))).has("irreversible"));
     assertProblem(post("seed?dry_run=true", seeds("ann", 2)), 409, "mark_not_raised");
     assertEquals(List.of("ann 5", "bob null"), read("'ann','bob'"));

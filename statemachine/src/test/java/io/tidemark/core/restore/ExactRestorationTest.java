@@ -1,8 +1,4 @@
 package io.tidemark.core.restore;
-import io.tidemark.core.line.LineCommand;
-import io.tidemark.core.line.LineOutcome;
-import io.tidemark.core.namespace.Kind;
-import io.tidemark.core.namespace.NamespaceRule;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -24,7 +20,11 @@ import io.tidemark.core.document.IdempotentOutcome;
 import io.tidemark.core.encryption.EncryptionRules;
 import io.tidemark.core.encryption.WrappedKey;
 import io.tidemark.core.incarnation.IncarnationCommand;
+import io.tidemark.core.line.LineCommand;
+import io.tidemark.core.line.LineOutcome;
+import io.tidemark.core.namespace.Kind;
 import io.tidemark.core.namespace.NamespaceRecord;
+import io.tidemark.core.namespace.NamespaceRule;
 import io.tidemark.core.namespace.SequenceRule;
 import io.tidemark.core.restore.Restoration.Cutoff;
 import io.tidemark.core.restore.Restoration.NamespaceBounds;
@@ -134,13 +134,16 @@ final class ExactRestorationTest {
   @Test
   void timestampsContinueAtTheEndOfTheLeadersRange() {
     NamespaceRecord events = n1.put("events", NamespaceRule.of(Kind.TIMESTAMP));
-    LineCommand second = new LineCommand.ReserveTimestamps(events.name(), events.generation(), 0, 1, cluster.nowMillis() + 1_000);
+    LineCommand second =
+        new LineCommand.ReserveTimestamps(
+            events.name(), events.generation(), 0, 1, cluster.nowMillis() + 1_000);
     long end = n1.granted(LineOutcome.RangeReserved.class, second).range().end();
     mark(true);
 
     restore(EXACT);
 
-    assertEquals(end, cluster.start("n1").granted(LineOutcome.RangeReserved.class, second).range().first());
+    assertEquals(
+        end, cluster.start("n1").granted(LineOutcome.RangeReserved.class, second).range().first());
   }
 
   @Test

@@ -1,7 +1,4 @@
 package io.tidemark.core.tenant;
-import java.util.LinkedHashSet;
-import io.tidemark.core.state.TableId;
-import java.util.List;
 
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
@@ -21,9 +18,12 @@ import io.tidemark.core.command.Outcome;
 import io.tidemark.core.namespace.NamespaceCommand;
 import io.tidemark.core.namespace.NamespaceRule;
 import io.tidemark.core.namespace.SequenceRule;
+import io.tidemark.core.state.TableId;
 import io.tidemark.core.value.NamespaceName;
 import io.tidemark.core.value.Precondition;
 import io.tidemark.core.value.TenantId;
+import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.BeforeEach;

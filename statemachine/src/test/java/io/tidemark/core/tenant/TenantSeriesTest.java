@@ -18,10 +18,8 @@ import io.tidemark.core.command.Command;
 import io.tidemark.core.command.RejectionReason;
 import io.tidemark.core.series.TestSeries;
 import io.tidemark.core.series.UnprintedSeries;
-import io.tidemark.core.state.TableId;
 import io.tidemark.core.value.FeatureLevel;
 import io.tidemark.core.value.TenantId;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.IntStream;
@@ -96,5 +94,4 @@ final class TenantSeriesTest extends TenantScenario {
             .toList(),
         purgedTables());
   }
-
 }

@@ -1,31 +1,33 @@
 package io.tidemark.core.tenant;
-import io.tidemark.core.namespace.NamespaceRule;
-import io.tidemark.core.namespace.Kind;
-import io.tidemark.core.value.NamespaceName;
-import io.tidemark.core.TestCommands;
-import io.tidemark.core.command.RejectionReason;
-import io.tidemark.core.value.TenantId;
-import io.tidemark.core.value.Precondition;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.tidemark.core.TestCommands;
 import io.tidemark.core.access.AccessCommand;
 import io.tidemark.core.access.TenantLimits;
 import io.tidemark.core.command.Command;
+import io.tidemark.core.command.RejectionReason;
 import io.tidemark.core.line.LineCommand;
 import io.tidemark.core.line.LineOutcome;
-import io.tidemark.core.line.LineRecord;
+import io.tidemark.core.namespace.Kind;
+import io.tidemark.core.namespace.NamespaceRule;
+import io.tidemark.core.value.NamespaceName;
+import io.tidemark.core.value.Precondition;
+import io.tidemark.core.value.TenantId;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** Timestamps follow the state of their tenant. */
 final class TenantTimestampsTest extends TenantScenario {
   private static final NamespaceName EVENTS = new NamespaceName("events");
-  private static final Command NEXT = new LineCommand.ReserveTimestamps(EVENTS, 1, 0, 1, LineCommand.ReserveTimestamps.NO_END);
+  private static final Command NEXT =
+      new LineCommand.ReserveTimestamps(EVENTS, 1, 0, 1, LineCommand.ReserveTimestamps.NO_END);
 
   @BeforeEach
   void createEvents() {
     limit(0, 0);
-    Command put = TestCommands.putNamespace(EVENTS, NamespaceRule.of(Kind.TIMESTAMP), Precondition.none());
+    Command put =
+        TestCommands.putNamespace(EVENTS, NamespaceRule.of(Kind.TIMESTAMP), Precondition.none());
     accepted(ACME, put);
     accepted(TenantId.DEFAULT, put);
   }
@@ -51,6 +53,8 @@ final class TenantTimestampsTest extends TenantScenario {
 
     assertEquals(kept + 1, next(TenantId.DEFAULT));
     cluster.assertRejectedWithoutTrace(RejectionReason.TENANT_NOT_FOUND, () -> byRoot(ACME, NEXT));
-    cluster.assertRejectedWithoutTrace(RejectionReason.TENANT_IN_USE, () -> byRoot(TenantId.DEFAULT, new AccessCommand.PutTenant(ACME, TenantLimits.NONE)));
+    cluster.assertRejectedWithoutTrace(
+        RejectionReason.TENANT_IN_USE,
+        () -> byRoot(TenantId.DEFAULT, new AccessCommand.PutTenant(ACME, TenantLimits.NONE)));
   }
 }

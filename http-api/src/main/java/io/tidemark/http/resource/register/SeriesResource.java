@@ -1,6 +1,4 @@
 package io.tidemark.http.resource.register;
-import io.micronaut.http.annotation.QueryValue;
-import io.tidemark.http.annotation.Irreversible;
 
 import io.micronaut.http.MediaType;
 import io.micronaut.http.annotation.Body;
@@ -8,6 +6,7 @@ import io.micronaut.http.annotation.Controller;
 import io.micronaut.http.annotation.Delete;
 import io.micronaut.http.annotation.PathVariable;
 import io.micronaut.http.annotation.Post;
+import io.micronaut.http.annotation.QueryValue;
 import io.swagger.v3.oas.annotations.Parameter;
 import io.swagger.v3.oas.annotations.enums.ParameterIn;
 import io.swagger.v3.oas.annotations.tags.Tag;
@@ -17,6 +16,7 @@ import io.tidemark.core.value.NamespaceName;
 import io.tidemark.http.annotation.Cost;
 import io.tidemark.http.annotation.Errors;
 import io.tidemark.http.annotation.Idempotent;
+import io.tidemark.http.annotation.Irreversible;
 import io.tidemark.http.annotation.RequiresPermission;
 import io.tidemark.http.api.Deleted;
 import io.tidemark.http.api.register.DeletedSeries;
@@ -74,12 +74,23 @@ final class SeriesResource {
     Code.DISK_FULL
   })
   @Irreversible("the series never move back, and the format of the IDs is frozen")
-  SeededSeries seedSeries(Exchange exchange, @PathVariable String name, @QueryValue(value = "dry_run", defaultValue = "false") boolean dryRun, @Body SeedRequest body) {
+  SeededSeries seedSeries(
+      Exchange exchange,
+      @PathVariable String name,
+      @QueryValue(value = "dry_run", defaultValue = "false") boolean dryRun,
+      @Body SeedRequest body) {
     NamespaceName namespace = Requests.namespace(name);
-    List<SeriesCommand.Last> lasts = body.series().stream().map(each -> new SeriesCommand.Last(each.name(), each.last())).toList();
+    List<SeriesCommand.Last> lasts =
+        body.series().stream()
+            .map(each -> new SeriesCommand.Last(each.name(), each.last()))
+            .toList();
     boolean ifAbsent = Boolean.TRUE.equals(body.ifAbsent());
     Runnable requireRaising = () -> services.require(exchange, Permission.MANAGE, namespace);
-    return new SeededSeries(services.change(exchange, dryRun, context -> series().seed(context, namespace, lasts, ifAbsent, requireRaising)));
+    return new SeededSeries(
+        services.change(
+            exchange,
+            dryRun,
+            context -> series().seed(context, namespace, lasts, ifAbsent, requireRaising)));
   }
 
   /** Delete unprinted series. Their names are erased, and a name that is used again continues. */
