@@ -45,8 +45,8 @@ import org.jspecify.annotations.Nullable;
  * them before and after the command shows what it changed.
  *
  * <ol>
- *   <li>Events can't be erased, so secrets and text that may name people are compared, but never
- *       shown.
+ *   <li>Events can't be erased, so secrets, URLs, which may contain one, and text that may name
+ *       people are compared, but never shown.
  *   <li>The result goes into events, so it must not change within a feature level.
  * </ol>
  */
@@ -205,13 +205,8 @@ final class ObjectFields {
             .show("matches_client_id", stored.matchesClientId())
             .conceal("jwks", stored.keys())
             .conceal("subjects", trusted.subjects())
-            .conceal("claims", trusted.claims());
-    if (!trusted.keysFrom().isEmpty()) {
-      // The user info and the query may be credentials.
-      String shown =
-          trusted.keysFrom().replaceFirst("//[^/?]*@", "//").replaceFirst("(?s)\\?.*", "?...");
-      fields.fields.put("jwks_uri", new Field(trusted.keysFrom(), shown));
-    }
+            .conceal("claims", trusted.claims())
+            .conceal("jwks_uri", trusted.keysFrom());
     if (!stored.tenant().equals(reader)) {
       fields.fields.replaceAll((_, field) -> new Field(field.value(), null));
     }
@@ -221,7 +216,9 @@ final class ObjectFields {
   private static ObjectFields ofDestination(@Nullable DestinationRecord destination) {
     return destination == null
         ? NONE
-        : new ObjectFields().show("url", destination.url()).conceal("secret", destination.secret());
+        : new ObjectFields()
+            .conceal("url", destination.url())
+            .conceal("secret", destination.secret());
   }
 
   private static ObjectFields ofLimits(HistoryLimits limits, View view) {

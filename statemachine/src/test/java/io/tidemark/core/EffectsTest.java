@@ -159,7 +159,7 @@ final class EffectsTest {
   void aChangeOfATokenIssuerShowsNeitherPeopleNorCredentials() {
     apply(trust("a", "ann", "https://id.example/keys"));
     assertEquals(
-        "{field:audience,from:a,to:b},{field:subjects},{field:jwks_uri,from:https://id.example/keys,to:https://id.example/k?...}",
+        "{field:audience,from:a,to:b},{field:subjects},{field:jwks_uri}",
         changesOf(trust("b", "bob", "https://me:secret@id.example/k?token=secret")));
   }
 
@@ -177,7 +177,7 @@ final class EffectsTest {
     apply(new CompensationCommand.PutDestination(ORDERS, "https://a.example/", first, false));
     WebhookSecret second = WebhookSecret.of(new byte[32]);
     assertEquals(
-        "{field:url,from:https://a.example/,to:https://b.example/},{field:secret}",
+        "{field:url},{field:secret}",
         changesOf(
             new CompensationCommand.PutDestination(ORDERS, "https://b.example/", second, true)));
   }
