@@ -248,6 +248,9 @@ public final class Node implements NodeServices {
             "node {} is drained{}",
             config.name(),
             handedOver ? "" : ", but could not transfer leadership");
+        if (open != null) {
+          open.recordStop();
+        }
         stopScheduler(); // Scheduled tasks read the state that is closed next.
         running.close(closePorts);
       }

@@ -244,9 +244,13 @@ public final class Serving implements IdIssuing {
       parts.proposer.awaitQuiet(millisMax);
     }
     parts.proposer.close();
-    skips.recordStop();
     parts.scans.awaitIdle();
     return quiet;
+  }
+
+  /** Tells the next process that this one was drained. Blocks while the disk hangs. */
+  void recordStop() {
+    skips.recordStop();
   }
 
   StateSurvey survey() {
