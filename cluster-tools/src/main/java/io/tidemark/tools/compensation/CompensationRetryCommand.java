@@ -25,7 +25,7 @@ final class CompensationRetryCommand implements Callable<Integer> {
   @Override
   public Integer call() {
     ApiCall call =
-        ApiCall.idempotent("POST", CompensationCommand.path(id) + "/retry", new NoFields());
+        ApiCall.mutation("POST", CompensationCommand.path(id) + "/retry", new NoFields());
     return Fields.print(spec, client, client.call(call));
   }
 }
