@@ -178,7 +178,7 @@ public final class CounterFrames {
 
     CounterResponse toResponse() {
       return step == 0
-          ? CounterResponse.declined(reasonOr(CounterReason.NO_RESPONSE))
+          ? CounterResponse.declined(reasonOr(CounterReason.CLOSED))
           : CounterResponse.served(
               new CounterValues(new IdRange(first, end, step), replicatedMillis, mayFollowRaise),
               reasonOr(CounterReason.HELD));

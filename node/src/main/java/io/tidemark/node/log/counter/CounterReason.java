@@ -23,13 +23,13 @@ public enum CounterReason {
   ARCHIVE_SYNC,
   /** The request was made under another rule than the leader's. */
   RULE_CHANGED,
-  /** The line may not issue now. The log says why. */
+  /** The line may not issue now, or the leader gave no reason that this version knows. */
   CLOSED,
   /** The node doubts its clock, and so its timestamps. */
   CLOCK,
   /** No leader is known, or a majority has not confirmed its term. */
   NO_LEADER,
-  /** The leader did not respond, or gave no reason that this version knows. */
+  /** The leader did not respond. */
   NO_RESPONSE,
   /** A queue, or the leader's room for counters, is full. */
   OVERLOAD,
