@@ -56,20 +56,6 @@ final class QuietAlertsIT {
       assertEquals(Set.of(), load.failures());
       assertFalse(prometheus.query("tidemark_buffer_misses_total").isEmpty());
       Measured.print("quiet_alerts_requests", (double) load.served());
-      System.out.println(
-          "DBG "
-              + String.join(
-                  "\nDBG ",
-                  prometheus.query(
-                      "count_over_time(ALERTS[1h]) or"
-                          + " max_over_time(tidemark_buffer_misses_total[1h]) > 0 or"
-                          + " max_over_time(tidemark:failures:rate5m[1h]) or"
-                          + " max_over_time(tidemark_http_requests_total{status=~'5..'}[1h])>0")));
-      System.out.println(
-          "DBG "
-              + prometheus.query("max_over_time(tidemark_not_serving_refusals_total[1h])")
-              + prometheus.query("max_over_time(tidemark_redis_failures_total[1h])")
-              + cluster.node(0).get("/v1/events?action=leader").body());
     }
   }
 }

@@ -260,7 +260,13 @@ final class NamespaceSearch {
 
   /** Among readings that are equally likely, the latest comes first. */
   private static long weight(Existence existence, Instant time) {
-    return existence.compareTo(Existence.UNKNOWN) * (Long.MAX_VALUE / 2) + time.toEpochMilli();
+    long base =
+        switch (existence) {
+          case UNLIKELY -> Long.MIN_VALUE / 2;
+          case UNKNOWN -> 0;
+          case CERTAIN -> Long.MAX_VALUE / 2;
+        };
+    return base + time.toEpochMilli();
   }
 
   private static Reading.Snowflake snowflake(Reading reading) {
