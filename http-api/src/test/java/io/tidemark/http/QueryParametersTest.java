@@ -226,7 +226,8 @@ final class QueryParametersTest extends SharedServer {
                   + "|nothing_else_issued|if_absent";
           case "Events" -> "include_ids";
           case "Files" -> "overwrite";
-          case "Cluster" -> "step_limit|time|pattern|skip_bound|second_spellings";
+          case "Cluster" -> "step_limit|time|pattern|skip_bound|second_spellings|by";
+          case "Node" -> "slow";
           case "Access" -> "claims|search|state|to|page_size|include_deleted";
           default -> "";
         });
