@@ -160,7 +160,7 @@ final class MemberWatches implements AutoCloseable {
   /** Starts to log and audit the changes of leader. */
   void report(LeaderHistory history, LeaderAudit audit) {
     Recurring.run(healthTimer, "log changes of leader", POLL_MILLIS, history::poll);
-    Recurring.run(timer, "audit changes of leader", POLL_MILLIS, audit::poll);
+    Recurring.run(diskTimer, "audit changes of leader", POLL_MILLIS, audit::poll);
   }
 
   private void poll(ElectionWatch election) {
