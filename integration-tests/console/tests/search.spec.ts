@@ -122,7 +122,7 @@ test('support learns from one card why a number is cancelled, missing or unknown
   await expect(card(page, `INV-${year - 1}-000031`)).toBeVisible();
 
   // A transaction may span namespaces that this key can't read.
-  await visit(page, '/documents/invoices');
+  await visit(page, `/documents/invoices?id=INV-${year}-000235`);
   await expect(rows(page, 'Documents', 'order-9022')).toBeVisible();
   await expect(page.locator('main a[href*="/transactions/"]')).toHaveCount(0);
 });
