@@ -100,6 +100,11 @@ final class GapsTest extends RegisterServer {
     ok(generate("a", "count=4"));
 
     assertEquals("2 7 1", totals("", "issued unconfirmed explained"));
+
+    ok(open("three", "{'namespace':'a','count':3}"));
+    ok(commit("three"));
+    assertEquals("5 7 1", totals("", "issued unconfirmed explained"));
+    assertEquals("5", totals("from=2000-01-01", "issued"));
   }
 
   @Test

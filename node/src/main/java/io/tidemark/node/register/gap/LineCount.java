@@ -133,7 +133,9 @@ final class LineCount implements SlicedRead.Step {
           label,
           new Position(label, next),
           (position, document) -> {
-            documents.put(position.value(), Optional.ofNullable(document));
+            // A transaction's row is at its last value.
+            long first = document == null ? position.value() : document.range().first();
+            documents.put(first, Optional.ofNullable(document));
             return documents.size() < SlicedRead.STEP_ROWS;
           });
     }
