@@ -26,7 +26,6 @@ from typing import Any
 
 TIDEMARK = Path(__file__).resolve().parents[1] / "tidemark"
 SECONDS_MAX = 300
-MESSAGES_PER_CONVERSATION = 3
 USERS = 50
 SERIES_MAX = 1000
 
@@ -158,13 +157,14 @@ def nodes_in(output: Path) -> list[Node]:
 def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("--conversations", type=int, default=100, help="such as 100000 (default: 100)")
+    parser.add_argument("--messages", type=int, default=3, help="in each conversation (default: 3)")
     parser.add_argument("--senders", type=int, default=8, help="concurrent requests (default: 8)")
     parser.add_argument("--port", type=int, default=18440, help="the first of three for HTTP; Raft's are 100 higher")
     parser.add_argument("--demo-output", type=Path, help="kill the leader of the running demo that wrote this file")
     options = parser.parse_args()
-    if options.conversations < 1 or options.senders < 1:
-        parser.error("--conversations and --senders must be at least 1")
-    rooms = list(range(options.conversations)) * MESSAGES_PER_CONVERSATION
+    if min(options.conversations, options.messages, options.senders) < 1:
+        parser.error("--conversations, --messages and --senders must be at least 1")
+    rooms = list(range(options.conversations)) * options.messages
     random.shuffle(rooms)
     with nullcontext(options.demo_output) if options.demo_output else demo(options.port) as output:
         nodes = nodes_in(output)
