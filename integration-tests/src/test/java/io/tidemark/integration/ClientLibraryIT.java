@@ -44,7 +44,7 @@ import org.junit.jupiter.api.TestInstance;
 /** The Java client hides node failures from applications. */
 @UsesSharedCluster
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-@Tag("slow")
+@Tag("release")
 final class ClientLibraryIT {
   private static final int MORE = 5_000;
   private static final long PAUSE_NANOS = 100_000;

@@ -36,7 +36,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
  * date or year in a command.
  */
 @ExtendWith(ClusterLogs.class)
-@Tag("slow")
+@Tag("release")
 final class GuidesIT {
   private static final Path DOCS = Path.of("..", "docs");
   private static final Pattern GUIDE_IN_INDEX =

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs the launcher of the packaged distribution. */
-@Tag("slow")
+@Tag("release")
 final class LauncherIT {
   private static final int COMMAND_SECONDS_MAX = 60;
   private static final Path DISTRIBUTION = Path.of(System.getProperty("tidemark.distribution"));

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 
 /** An encrypted node starts only with its master key, and a refused start changes nothing. */
 @ExtendWith(ClusterLogs.class)
-@Tag("slow")
+@Tag("release")
 final class MasterKeyIT {
   private static final int SNAPSHOT_DAMAGED = 72;
   private static final int KEY_MISSING = 77;

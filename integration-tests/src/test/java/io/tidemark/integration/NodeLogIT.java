@@ -14,7 +14,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 
 /** What nodes write into their logs at the default level. */
 @ExtendWith(ClusterLogs.class)
-@Tag("slow")
+@Tag("release")
 final class NodeLogIT {
 
   @AutoClose private final RealCluster cluster = RealCluster.of(3);

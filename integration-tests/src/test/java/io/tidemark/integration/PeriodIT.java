@@ -24,7 +24,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
  * daylight saving changes. One node's clock is wrong by an hour.
  */
 @ExtendWith(ClusterLogs.class)
-@Tag("slow")
+@Tag("release")
 final class PeriodIT {
   private static final Duration BEFORE = Duration.ofSeconds(6);
   private static final Duration AFTER = Duration.ofSeconds(6);

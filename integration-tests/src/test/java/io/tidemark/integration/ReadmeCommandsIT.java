@@ -23,7 +23,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
  * Runs the commands of the quickstart against a cluster with access control and TLS on all ports.
  */
 @ExtendWith(ClusterLogs.class)
-@Tag("slow")
+@Tag("release")
 final class ReadmeCommandsIT {
 
   private static final Path QUICKSTART = Path.of("../docs/guides/quickstart.md");

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 
 /** Follows the page on running Tidemark for tenants, with two clusters of one node. */
 @ExtendWith(ClusterLogs.class)
-@Tag("slow")
+@Tag("release")
 final class TenantsPageIT {
   private static final Path PAGE = Path.of("..", "docs", "operations", "tenants.md");
   private static final Pattern KEY = Pattern.compile("\\btmk_\\w{20,}");

@@ -38,7 +38,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-@Tag("slow")
+@Tag("release")
 final class SnapshotFileTest {
 
   private static final long MAP_BYTES = 64 << 20;

@@ -27,7 +27,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * print the same string. Running the search on rejected templates shows that it can find
  * collisions.
  */
-@Tag("slow")
+@Tag("release")
 class TemplateUniquenessTest {
 
   private static final int TEMPLATES = 20_000;

@@ -18,6 +18,8 @@ record ReleasePart(String name, String script) {
   private static final String BUILD = "./tidemark version; ";
   private static final String KUBERNETES = BUILD + "apt-get update -q; deploy/test-kubernetes";
 
+  private static final String THREE_FAULTS = " --in-order --faults-max 3 --time 600 --no-peer-tls";
+
   /** Packaging refuses a checkout with changes, and new results are changes. */
   private static final String IN_CLONE =
       "rm -rf target/clone; git clone -q . target/clone; cd target/clone; " + BUILD;
@@ -62,6 +64,8 @@ record ReleasePart(String name, String script) {
           "monotonic",
           "crashes",
           "exhaustion",
+          "issuers-short",
+          "archive-short",
           "mix-short");
 
   private static final int FORMATIONS = 300;
@@ -106,6 +110,16 @@ record ReleasePart(String name, String script) {
         new ReleasePart(
             "integration-scenarios", FULL + ONLY_INTEGRATION_TESTS + "-Dgroups=release"),
         test("simulation-mutants", "statemachine", "MutantTest"),
+        jepsen(
+            "issuers-short",
+            "test --workload all --issuers 1 --clients 3 --rate 5 --faults"
+                + " isolate-issuer,kill-issuer,pause-issuer-2s"
+                + THREE_FAULTS),
+        jepsen(
+            "archive-short",
+            "test --workload archive --clients 2 --rate 3 --faults"
+                + " store-down-async,store-down-sync,restore-archive-partition"
+                + THREE_FAULTS),
         new ReleasePart("upgrade-previous", "packaging/check-upgrade"),
         new ReleasePart("upgrade-older", "packaging/check-upgrade older"),
         new ReleasePart("packages", IN_CLONE + "packaging/test-packages"),

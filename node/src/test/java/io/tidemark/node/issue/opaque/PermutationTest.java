@@ -31,7 +31,7 @@ class PermutationTest {
   }
 
   @ParameterizedTest
-  @Tag("slow")
+  @Tag("release")
   @CsvSource({"4, 10", "5, 10", "3, 32", "3, 36", "2, 58", "2, 62"})
   void everyNumberOfAMediumDomainMapsToADistinctImage(int width, int radix) {
     assertBijective(width, radix);
