@@ -77,7 +77,10 @@ class InstallTest {
       assertTrue(replaced.getLast() > 20, "not installed: " + replaced);
       assertTrue(new CopyMarker(new ReplicaDirectory(behind.replicaDirectory())).isSet());
       assertTrue(reader.get(TestCluster.PATIENCE.toSeconds(), TimeUnit.SECONDS) > 20);
-      assertEquals(1, liveStoresOf(behind), "the replaced store is still there");
+      // If the reader was its last user, another thread deletes it.
+      await("the replaced store is deleted")
+          .atMost(TestCluster.PATIENCE)
+          .until(() -> liveStoresOf(behind) == 1);
       // The received snapshot is also accepted at the next start.
       behind.stop();
       cluster.register(100, 1);
