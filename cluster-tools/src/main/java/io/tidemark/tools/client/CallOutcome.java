@@ -14,7 +14,8 @@ public final class CallOutcome {
   /** Requests with a body that change nothing, or only burn IDs. */
   private static final Pattern HARMLESS =
       Pattern.compile(
-          "/v1/(generate|ids/decode|access/check|cluster/commit|namespaces/[^/]+/preview)(\\?.*)?");
+          "/v1/(generate|ids/decode|access/check|cluster/commit|namespaces/[^/]+/preview)(\\?.*)?"
+              + "|.*[?&]dry_run=true(&.*)?");
 
   private final boolean matters;
   private @Nullable String doubt;

@@ -12,6 +12,8 @@ public enum ExitCode {
   CONFLICT(6),
   /** The request may or may not have taken effect. */
   OUTCOME_UNKNOWN(7),
+  /** A comparison with {@code --exit-code} found a difference. */
+  DIFFERENT(8),
   /** A file needs a master key that was not given. A node exits with the same code. */
   KEY_MISSING(77);
 
