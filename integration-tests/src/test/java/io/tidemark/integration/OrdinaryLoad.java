@@ -73,7 +73,7 @@ final class OrdinaryLoad implements AutoCloseable {
     cluster.put("busy", MONOTONIC.formatted(""));
     cluster.put(
         "tickets",
-        "{\"kind\":\"sequence\",\"reset\":\"daily\",\"template\":\"{yyyy}{MM}{dd}-{seq}\"}");
+        "{\"kind\":\"sequence\",\"reset\":\"daily\",\"template\":\"{date:yyyyMMdd}-{seq}\"}");
     cluster.put("stamps", "{\"kind\":\"timestamp\"}");
     cluster.put("invoices", "{\"kind\":\"sequence\",\"mode\":\"gapless\"}");
     cluster.put("shops", MONOTONIC.formatted(",\"template\":\"{series}-{seq}\""));
