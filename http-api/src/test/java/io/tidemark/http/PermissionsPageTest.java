@@ -38,7 +38,7 @@ final class PermissionsPageTest extends SharedServer {
       <!-- PermissionsPageTest generates this page by sending each request with each role. -->
 
       These are the [routes](routes.md) that each [role](../operations/security.md#keys) can use while access control is enforced.
-      A key that is limited to some namespaces can use them only for those namespaces. Requests for another tenant require `root`, but `cluster-auditor` reads the usage of all. `counter` can `PUT` only a plain counter that is missing.
+      A key that is limited to some namespaces can use them only for those namespaces. Requests for another tenant require `root`, but `cluster-auditor` reads the usage of all, and the `config-` roles apply in all. `config-reader` also makes dry runs of changes to definitions. `counter` can `PUT` only a plain counter that is missing.
       """;
 
   /** Each role comes after those that it includes. */

@@ -6,8 +6,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The grants of one principal. They apply within its tenant; {@link Role#ROOT} applies in every
- * tenant.
+ * The grants of one principal. They apply within its tenant; {@link #inOtherTenants} says which
+ * apply elsewhere.
  *
  * @param list at most {@link #COUNT_MAX} grants; an empty list allows nothing
  */
@@ -69,6 +69,16 @@ public record Grants(List<Grant> list) {
   /** Returns whether these grants allow everything in every tenant. */
   public boolean isRoot() {
     return allow(Permission.ROOT, null);
+  }
+
+  /** Returns the grants that also apply outside the principal's own tenant. */
+  public Grants inOtherTenants() {
+    return isRoot()
+        ? this
+        : new Grants(
+            list.stream()
+                .filter(grant -> grant.allows(Permission.CONFIG_READ, (String) null))
+                .toList());
   }
 
   private boolean covers(Grant other) {

@@ -24,6 +24,10 @@ public enum Permission {
   CLUSTER_AUDIT(PermissionScope.CLUSTER),
   /** Download a copy of the whole state. */
   BACKUP(PermissionScope.CLUSTER),
+  /** Read all tenants, their namespace rules and the token issuers, and try changes to them. */
+  CONFIG_READ(PermissionScope.CLUSTER),
+  /** Create tenants and namespaces, and change their quotas and rules. */
+  CONFIG_WRITE(PermissionScope.CLUSTER),
   /** Manage access control for the whole cluster. */
   ROOT(PermissionScope.CLUSTER);
 
@@ -51,7 +55,10 @@ public enum Permission {
    * Returns whether the permission leads to other tenants' data or a secret wherever it is used.
    */
   public boolean isConfidential() {
-    return this == CLUSTER_AUDIT || this == BACKUP || this == ROOT;
+    return switch (this) {
+      case CLUSTER_AUDIT, BACKUP, CONFIG_READ, CONFIG_WRITE, ROOT -> true;
+      case ISSUE, READ, CREATE, MANAGE, AUDIT, KEYS, MONITOR, OPERATE -> false;
+    };
   }
 
   /** Returns the name used in the API and the CLI. */

@@ -35,7 +35,11 @@ public enum Role {
   BACKUP(EnumSet.of(Permission.BACKUP)),
 
   /** An application that creates its own counters, as Redis clients do. */
-  COUNTER(EnumSet.of(ISSUE, READ, CREATE));
+  COUNTER(EnumSet.of(ISSUE, READ, CREATE)),
+  /** A job that compares the definitions of all tenants with a file. */
+  CONFIG_READER(EnumSet.of(Permission.CONFIG_READ)),
+  /** A job that applies such a file, except for its token issuers. */
+  CONFIG_WRITER(EnumSet.of(Permission.CONFIG_READ, Permission.CONFIG_WRITE));
 
   @SuppressWarnings("ImmutableEnumChecker") // The set is unmodifiable.
   private final Set<Permission> permissions;

@@ -89,6 +89,22 @@ public final class ReplicatedState {
     return apply(tables, position, entry, Dispatcher::decide);
   }
 
+  /**
+   * As {@link #apply}, for an entry that is not in the log.
+   *
+   * @param scratch tables whose changes are discarded
+   */
+  public static List<Reply> tryOut(Tables scratch, LogPosition position, Entry entry) {
+    return apply(
+        scratch,
+        position,
+        entry,
+        (transition, envelope) -> {
+          transition.markTrial();
+          return Dispatcher.decide(transition, envelope);
+        });
+  }
+
   /** Applies one entry with the given rules. Tests use this to substitute their own. */
   static List<Reply> apply(Tables tables, LogPosition position, Entry entry, Rules rules) {
     Transition transition = begin(tables, position);

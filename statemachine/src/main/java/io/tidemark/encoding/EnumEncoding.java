@@ -187,6 +187,8 @@ final class EnumEncoding {
                 case CLUSTER_AUDITOR -> "cluster-auditor";
                 case BACKUP -> "backup";
                 case COUNTER -> "counter";
+                case CONFIG_READER -> "config-reader";
+                case CONFIG_WRITER -> "config-writer";
               });
 
   static final Codec<ArchiveMode> ARCHIVE_MODE =

@@ -77,5 +77,9 @@ final class GrantsTest {
     assertFalse(grants(Role.ADMIN, "orders*").cover(grants(Role.ISSUER, "order*")));
     assertTrue(grants(Role.ADMIN, "order*").cover(grants(Role.ISSUER, "orders*", "order")));
     assertTrue(Grants.ROOT.cover(Grants.ROOT));
+    assertFalse(admin.cover(grants(Role.CONFIG_READER, "*")));
+    assertFalse(grants(Role.CONFIG_READER, "*").cover(grants(Role.CONFIG_WRITER, "*")));
+    assertFalse(grants(Role.CONFIG_WRITER, "*").cover(grants(Role.READER, "*")));
+    assertTrue(grants(Role.CONFIG_WRITER, "*").cover(grants(Role.CONFIG_READER, "*")));
   }
 }

@@ -378,6 +378,7 @@ final class GoldenFilesTest {
     goldens.add(accessEnumNames("entry-access-words", 5));
     goldens.add(accessEnumNames("entry-access-words-level6", 6));
     goldens.add(accessEnumNames("entry-access-words-level13", 13));
+    goldens.add(accessEnumNames("entry-access-words-level14", 14));
     for (Outcome outcome : AccessSamples.outcomes()) {
       goldens.add(replies("reply-access-" + nameOf(outcome), List.of(outcome)));
     }

@@ -45,8 +45,8 @@ final class ApiKeyCreateCommand implements Callable<Integer> {
       paramLabel = "ROLE",
       description =
           "The roles to grant: admin, issuer, counter, reader or auditor; in tenant default also"
-              + " root, operator, monitor, cluster-auditor or backup. Separate several with"
-              + " commas.")
+              + " root, operator, monitor, cluster-auditor, backup, config-reader or"
+              + " config-writer. Separate several with commas.")
   private List<String> roles = List.of();
 
   @Option(

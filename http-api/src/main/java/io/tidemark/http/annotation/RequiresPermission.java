@@ -19,4 +19,10 @@ public @interface RequiresPermission {
 
   /** Permissions that are accepted instead. */
   Permission[] or() default {};
+
+  /**
+   * Permissions that suffice if the query has {@code dry_run=true}. The context of a request that
+   * is admitted this way is a dry run's, so its commands are never proposed.
+   */
+  Permission[] dryRun() default {};
 }

@@ -16,7 +16,10 @@ import io.tidemark.node.service.request.Caller;
 import io.tidemark.node.service.request.Credential;
 import io.tidemark.node.service.request.Problem;
 import io.tidemark.node.service.request.ProblemException;
+import io.tidemark.node.service.request.RequestContext;
 import jakarta.inject.Singleton;
+import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,6 +30,7 @@ import org.jspecify.annotations.Nullable;
 final class AuthenticationFilter {
 
   private static final String TENANT = "tenant";
+  private static final String DRY_RUN = "dry_run";
 
   private final Admission admission;
   private final RequestContexts contexts;
@@ -63,20 +67,30 @@ final class AuthenticationFilter {
       caller = admission.switchTenant(caller, tenant).orThrow();
     }
     NamespaceName namespace = namespace(route, permission);
-    for (Permission other :
-        route
-            .getAnnotationMetadata()
-            .enumValues(RequiresPermission.class, "or", Permission.class)) {
-      if (caller.grants().allow(other, namespace == null ? null : namespace.value())) {
-        permission = other;
-      }
+    permission = held(route, "or", caller, namespace).orElse(permission);
+    RequestContext context = exchange.context();
+    Optional<Permission> toTry = held(route, "dryRun", caller, namespace);
+    if (toTry.isPresent() && Requests.flag(DRY_RUN, exchange.parameter(DRY_RUN).orElse(null))) {
+      permission = toTry.get();
+      context = context.asDryRun();
     }
     if (permission.isConfidential()
         || route.getAnnotationMetadata().hasAnnotation(Confidential.class)) {
       caller = admission.forConfidential(caller);
     }
     admission.require(caller, permission, namespace);
-    return exchange.withContext(exchange.context().by(caller));
+    return exchange.withContext(context.by(caller));
+  }
+
+  /** Returns the last permission in a member of the route's annotation that the caller has. */
+  private static Optional<Permission> held(
+      RouteMatch<?> route, String member, Caller caller, @Nullable NamespaceName namespace) {
+    return Stream.of(
+            route
+                .getAnnotationMetadata()
+                .enumValues(RequiresPermission.class, member, Permission.class))
+        .filter(each -> caller.grants().allow(each, namespace == null ? null : namespace.value()))
+        .reduce((_, last) -> last);
   }
 
   /** Returns the request's claim to a thread, from memory. It grants no access. */

@@ -65,7 +65,7 @@ public final class RequestContexts {
     return admission.generation() + proxies.generation();
   }
 
-  /** Returns the context for acting on another tenant, which requires a root key. */
+  /** Returns the context for acting on another tenant, if the caller may. */
   public RequestContext forTenant(RequestContext context, TenantId tenant) {
     Caller caller = context.caller();
     if (caller.pending() != null) {

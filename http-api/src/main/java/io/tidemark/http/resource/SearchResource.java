@@ -58,7 +58,7 @@ final class SearchResource {
   @Cost(Cost.Size.LARGE)
   @RequiresPermission(
       value = Permission.READ,
-      or = {Permission.ISSUE, Permission.MONITOR, Permission.BACKUP})
+      or = {Permission.ISSUE, Permission.MONITOR, Permission.BACKUP, Permission.CONFIG_READ})
   SearchResult search(
       Exchange exchange, @QueryValue @Nullable String q, @QueryValue @Nullable String namespace) {
     if (q == null || q.isBlank() || q.length() > LENGTH_MAX) {

@@ -25,6 +25,11 @@ public final class AccessProblems {
         namespace == null
             ? "permission " + permission.word()
             : "permission %s for namespace %s".formatted(permission.word(), namespace);
+    if (caller.mayConfigure(true)) {
+      wanted +=
+          "; config-reader reads definitions and makes dry runs, and config-writer also changes"
+              + " rules and quotas";
+    }
     return caller.isAnonymous()
         ? Problem.refused(
             Problem.Code.CREDENTIALS_REQUIRED,

@@ -204,8 +204,8 @@ public final class Authorizer implements Admission {
     if (tenant.equals(caller.tenant())) {
       return Result.of(caller);
     }
-    // In every access mode, only a root key may act in another tenant.
-    if (!caller.grants().isRoot()) {
+    // In every access mode, acting in another tenant needs a grant that applies there.
+    if (caller.grants().inOtherTenants().list().isEmpty()) {
       refused.count(caller, Permission.ROOT, null);
       return Result.failure(AccessProblems.of(caller, Permission.ROOT, null));
     }
@@ -217,9 +217,9 @@ public final class Authorizer implements Admission {
         : Result.of(caller.in(tenant).with(quotaIn(target, caller)));
   }
 
-  /** A root key keeps its own rate limit in every tenant. */
-  private IdQuota quotaIn(TenantRecord tenant, Caller root) {
-    ApiKeyRecord key = root.principal().key().map(state::key).orElse(null);
+  /** A key keeps its own rate limit in every tenant. */
+  private IdQuota quotaIn(TenantRecord tenant, Caller caller) {
+    ApiKeyRecord key = caller.principal().key().map(state::key).orElse(null);
     return key == null ? allowances.of(tenant) : allowances.of(key, tenant);
   }
 

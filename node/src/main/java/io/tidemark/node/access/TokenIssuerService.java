@@ -66,7 +66,10 @@ public final class TokenIssuerService {
       String given,
       Omitted omitted,
       Precondition precondition) {
-    AccessControlService.requireCurrentSecret(context.caller());
+    boolean onlyPlans = context.dryRun() && !context.caller().grants().isRoot();
+    if (!onlyPlans) {
+      AccessControlService.requireCurrentSecret(context.caller());
+    }
     AccessControlService.requireAllowed(context.tenant(), requested.grants());
     TokenIssuer trusted = merged(name, requested, omitted);
     Rejected shared = SharedAudiences.refusal(trusted);
@@ -77,19 +80,9 @@ public final class TokenIssuerService {
     if (!from.isEmpty() && !PublicKeyFetcher.isAllowed(from)) {
       throw missing("the keys of an issuer are fetched by https only, or by http from localhost");
     }
-    List<String> keys;
-    try {
-      keys = from.isEmpty() ? PublishedKeys.in(given) : fetch.at(from);
-    } catch (PublicKeyFetcher.FailedException e) {
-      throw missing(String.valueOf(e.getMessage()));
-    }
-    if (keys.isEmpty()) {
-      throw missing("jwks has no public key of kind RSA or EC");
-    }
-    PublicKeySelection selection = PublicKeySelection.of(keys);
-    if (selection.keys().isEmpty()) {
-      throw missing(String.join("; ", selection.warnings()));
-    }
+    // Only root may make a node send a request to an address of the caller's choice.
+    PublicKeySelection selection =
+        onlyPlans && !from.isEmpty() ? unfetched(name, from) : keys(from, given);
     boolean removesClaims = !omitted.claims() && trusted.claims().isEmpty();
     // The core also sees a change that was made since the subjects were read.
     var committed =
@@ -118,6 +111,36 @@ public final class TokenIssuerService {
       kept.add("claims");
     }
     return new Changed<>(new Entry(stored, warnings, kept), inForce.apply(committed.position()));
+  }
+
+  private PublicKeySelection keys(String from, String given) {
+    List<String> keys;
+    try {
+      keys = from.isEmpty() ? PublishedKeys.in(given) : fetch.at(from);
+    } catch (PublicKeyFetcher.FailedException e) {
+      throw missing(String.valueOf(e.getMessage()));
+    }
+    if (keys.isEmpty()) {
+      throw missing("jwks has no public key of kind RSA or EC");
+    }
+    PublicKeySelection selection = PublicKeySelection.of(keys);
+    if (selection.keys().isEmpty()) {
+      throw missing(String.join("; ", selection.warnings()));
+    }
+    return selection;
+  }
+
+  /** Returns the keys that were last fetched from this address, or else a stand-in. */
+  private PublicKeySelection unfetched(TokenIssuerName name, String from) {
+    return state
+        .ungated()
+        .findLocal(TokenIssuerRecord.TABLE, name)
+        .filter(stored -> stored.trusted().keysFrom().equals(from))
+        .map(stored -> PublicKeySelection.of(stored.keys()))
+        .orElseGet(() ->
+            new PublicKeySelection(
+                List.of("{}"),
+                List.of("jwks_uri was not checked, because only a root key may fetch it")));
   }
 
   /** Returns the requested entry with the stored values of what it omits. */

@@ -14,13 +14,6 @@ public record DryRunService(ClusterState state) {
    */
   public <R> R run(RequestContext context, Function<RequestContext, R> change) {
     state.catchUp();
-    return state.gated(() ->
-        change.apply(
-            new RequestContext(
-                context.caller(),
-                context.requestId(),
-                true,
-                context.running(),
-                context.progress())));
+    return state.gated(() -> change.apply(context.asDryRun()));
   }
 }

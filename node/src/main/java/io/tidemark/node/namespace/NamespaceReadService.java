@@ -1,6 +1,5 @@
 package io.tidemark.node.namespace;
 
-import io.tidemark.access.Permission;
 import io.tidemark.core.namespace.NamespaceRecord;
 import io.tidemark.core.state.View;
 import io.tidemark.core.value.NamespaceKey;
@@ -164,9 +163,7 @@ public final class NamespaceReadService {
                 return false;
               }
               NamespaceName name = key.name();
-              if (name.value().contains(part)
-                  && !name.equals(after)
-                  && caller.may(Permission.READ, name)) {
+              if (name.value().contains(part) && !name.equals(after) && caller.mayReadRule(name)) {
                 Optional.ofNullable(view.table(NamespaceRecord.TABLE).get(key))
                     .filter(stored -> stored.deleted() == deleted)
                     .ifPresent(found::add);
@@ -200,7 +197,7 @@ public final class NamespaceReadService {
             .filter(each -> each.key().tenant().equals(context.tenant()))
             .filter(each -> each.outlooks().stream().anyMatch(Outlook::isWorthWatching))
             .filter(each -> each.key().name().value().contains(part))
-            .filter(each -> context.caller().may(Permission.READ, each.key().name()))
+            .filter(each -> context.caller().mayReadRule(each.key().name()))
             .sorted(
                 Comparator.comparing((WatchedNamespace each) -> each.outlooks().getFirst(), order)
                     .thenComparing(WatchedNamespace::key))

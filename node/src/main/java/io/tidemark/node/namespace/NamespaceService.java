@@ -74,6 +74,14 @@ public final class NamespaceService {
       Precondition precondition,
       boolean neverIssued,
       Options options) {
+    boolean manages = context.caller().may(Permission.MANAGE, name);
+    boolean configures = context.caller().mayConfigure(options.dryRun());
+    // These are more than a rule: one can repeat IDs, and the other deletes documents at once.
+    if (configures && !manages && (neverIssued || options.immediateRetention())) {
+      throw needsManage(
+          "%s for namespace %s"
+              .formatted(neverIssued ? "never_issued" : "immediate_retention", name));
+    }
     SequenceForecast.requireKnownZone(name, rule);
     EpochFloor floor = state.ungated().readLocal(view -> view.cluster().floor());
     // Only a restored cluster needs the flag.
@@ -95,10 +103,9 @@ public final class NamespaceService {
             throw ProblemException.of(unmet);
           }
           // A tombstone counts as absent, but its seed and rule aren't a mere creator's to replace.
-          if (stored != null && !context.caller().may(Permission.MANAGE, name)) {
-            throw ProblemException.refused(
-                Problem.Code.NOT_ALLOWED,
-                "%s namespace %s needs the permission manage, which the role admin has"
+          if (stored != null && !manages && !configures) {
+            throw needsManage(
+                "%s namespace %s"
                     .formatted(stored.deleted() ? "reviving the deleted" : "changing", name));
           }
           MergedRule merged = MergedRule.of(stored, zoned, options.omitted());
@@ -112,6 +119,12 @@ public final class NamespaceService {
                   options.spelling());
           return execute(context, command, stored, merged.kept(), options.dryRun());
         });
+  }
+
+  private static ProblemException needsManage(String action) {
+    return ProblemException.refused(
+        Problem.Code.NOT_ALLOWED,
+        action + " needs the permission manage, which the role admin has");
   }
 
   /** Throws what the cluster would respond to a complete rule, whoever puts it. Changes nothing. */

@@ -1,6 +1,5 @@
 package io.tidemark.node.namespace;
 
-import io.tidemark.access.Permission;
 import io.tidemark.core.line.LineKey;
 import io.tidemark.core.line.LineRecord;
 import io.tidemark.core.line.Lines;
@@ -180,7 +179,7 @@ final class RuleWarnings {
         (key, other) -> {
           if (!key.name().equals(name)
               && (other.pastUse().reserved() || !other.deleted())
-              && caller.may(Permission.READ, key.name())
+              && caller.mayReadRule(key.name())
               && overlaps(rule, template, other)) {
             found.add(other);
           }

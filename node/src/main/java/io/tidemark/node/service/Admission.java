@@ -29,7 +29,10 @@ public interface Admission {
    */
   Result<Caller> authenticate(Credential credential);
 
-  /** Returns the caller acting in the given tenant. Only a root key may act in another tenant. */
+  /**
+   * Returns the caller acting in the given tenant. Another one than its own needs root, or a role
+   * for the definitions of all tenants, which is then all that it has.
+   */
   Result<Caller> switchTenant(Caller caller, TenantId tenant);
 
   /**

@@ -2,6 +2,7 @@ package io.tidemark.node.access;
 
 import static io.tidemark.node.issue.TestingNode.problemOf;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.nimbusds.jose.JOSEException;
@@ -9,10 +10,13 @@ import com.nimbusds.jose.jwk.JWK;
 import com.nimbusds.jose.jwk.JWKSet;
 import com.nimbusds.jose.jwk.RSAKey;
 import com.nimbusds.jwt.JWTClaimsSet;
+import com.sun.net.httpserver.HttpServer;
 import io.tidemark.access.Grant;
 import io.tidemark.access.Grants;
 import io.tidemark.access.Role;
 import io.tidemark.core.access.AccessCommand;
+import io.tidemark.core.access.AccessCommand.PutTenant;
+import io.tidemark.core.access.AccessOutcome.TenantStored;
 import io.tidemark.core.access.RequiredClaims;
 import io.tidemark.core.access.TenantLimits;
 import io.tidemark.core.access.TokenCommand;
@@ -25,13 +29,21 @@ import io.tidemark.node.access.AccessControlService.Changed;
 import io.tidemark.node.access.AccessControlService.Propagation;
 import io.tidemark.node.access.TokenIssuerService.Entry;
 import io.tidemark.node.access.jwt.PublishedKeys;
+import io.tidemark.node.log.ClientCommands;
 import io.tidemark.node.service.request.Caller;
 import io.tidemark.node.service.request.Problem;
+import io.tidemark.node.service.request.ProblemException;
 import io.tidemark.node.service.request.RequestContext;
 import io.tidemark.node.support.outbound.OutboundTrust;
+import io.tidemark.replica.apply.Trial;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.time.Instant;
 import java.util.Date;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Function;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -121,6 +133,106 @@ final class TrustedTokenIssuersTest {
 
   private static void assertContains(String part, String text) {
     assertTrue(text.contains(part), text);
+  }
+
+  @Test
+  void onlyTheSubjectsOfAConfigWritersEntryCreateTenants() throws JOSEException {
+    put("deploy", Role.CONFIG_WRITER, "main", jwks(1));
+    put("plan", Role.CONFIG_READER, "pull", jwks(1));
+    RequestContext writer = new RequestContext(caller("main", 0), "r");
+    RequestContext reader = new RequestContext(caller("pull", 0), "r");
+    Function<RequestContext, Boolean> create =
+        context ->
+            trying()
+                .untilDecided(context, new PutTenant(BETA, TenantLimits.NONE), TenantStored.class)
+                .outcome()
+                .created();
+
+    assertTrue(create.apply(reader.asDryRun()));
+    assertContains(
+        "permission",
+        assertThrows(ProblemException.class, () -> create.apply(reader)).problem().detail());
+    assertTrue(create.apply(writer));
+
+    service.delete(cluster.rootContext(), new TokenIssuerName("deploy"), Precondition.none());
+    assertThrows(ProblemException.class, () -> create.apply(writer));
+  }
+
+  @Test
+  void aConfigRoleTriesATokenIssuerWithoutFetchingItsKeys() throws JOSEException, IOException {
+    put("deploy", Role.CONFIG_WRITER, "main", jwks(1));
+    RequestContext writer = new RequestContext(caller("main", 0), "r");
+    var trying =
+        new TokenIssuerService(
+            trying(),
+            stored,
+            cluster.node.state,
+            _ -> new Propagation(List.of(), List.of(), null),
+            new PublicKeyFetcher(new OutboundTrust(null)));
+    TokenIssuerName name = new TokenIssuerName("new");
+    var omitted = TokenIssuerService.Omitted.NONE;
+    AtomicInteger fetches = new AtomicInteger();
+    HttpServer provider = countingServer(fetches);
+    try {
+      String uri = "http://localhost:%d/keys".formatted(provider.getAddress().getPort());
+      Entry planned =
+          trying
+              .put(
+                  writer.asDryRun(),
+                  name,
+                  trusted(Role.ADMIN, uri, "x"),
+                  "",
+                  omitted,
+                  Precondition.none())
+              .value();
+      assertContains("not checked", planned.warnings().getFirst());
+      assertEquals(0, fetches.get());
+    } finally {
+      provider.stop(0);
+    }
+    assertThrows(
+        ProblemException.class,
+        () ->
+            trying.put(
+                writer, name, trusted(Role.ADMIN, "", "x"), jwks(1), omitted, Precondition.none()));
+    assertEquals(1, service.all().size());
+  }
+
+  @Test
+  void aConfigRoleNeedsItsFeatureLevelWhateverElseTheEntryHas() {
+    cluster.node.setFeatureLevel(FeatureLevel.CONFIG_ROLES - 1);
+    ProblemException refused =
+        assertThrows(
+            ProblemException.class,
+            () ->
+                service.put(
+                    cluster.rootContext(),
+                    new TokenIssuerName("a"),
+                    trusted(Role.CONFIG_READER, "", "x"),
+                    jwks(1),
+                    new TokenIssuerService.Omitted(true, false),
+                    Precondition.none()));
+    assertEquals(Problem.Code.UNKNOWN_FEATURE, refused.problem().code());
+  }
+
+  private ClientCommands trying() {
+    return new ClientCommands(
+        cluster.node.proposer,
+        cluster.node.leaderTracker,
+        entry -> cluster.state.read(view -> Trial.apply(view, entry)));
+  }
+
+  private static HttpServer countingServer(AtomicInteger requests) throws IOException {
+    HttpServer server =
+        HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+    server.createContext(
+        "/",
+        exchange -> {
+          requests.incrementAndGet();
+          exchange.close();
+        });
+    server.start();
+    return server;
   }
 
   @Test

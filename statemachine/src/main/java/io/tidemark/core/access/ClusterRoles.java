@@ -69,6 +69,7 @@ public final class ClusterRoles {
               case ROOT, OPERATOR, ADMIN, ISSUER, READER, AUDITOR, MONITOR -> FeatureLevel.ACCESS;
               case CLUSTER_AUDITOR, BACKUP -> FeatureLevel.CLUSTER_ROLES;
               case COUNTER -> FeatureLevel.COUNTER_ROLE;
+              case CONFIG_READER, CONFIG_WRITER -> FeatureLevel.CONFIG_ROLES;
             })
         .max()
         .orElse(FeatureLevel.ACCESS);

@@ -53,14 +53,17 @@ public sealed interface TokenCommand extends AccessCommand {
       if (!(precondition instanceof Precondition.None)) {
         return FeatureLevel.ACCESS_PRECONDITIONS;
       }
+      int ofRoles = ClusterRoles.featureLevel(trusted.grants());
+      if (ofRoles >= FeatureLevel.CONFIG_ROLES) {
+        return ofRoles;
+      }
       if (keepsSubjects) {
         return FeatureLevel.KEPT_FIELDS;
       }
       if (removesClaims || !trusted.claims().isEmpty()) {
         return FeatureLevel.TOKEN_CLAIMS;
       }
-      return Math.max(
-          ClusterRoles.featureLevel(trusted.grants()), TokenIssuerRecord.featureLevel(keys));
+      return Math.max(ofRoles, TokenIssuerRecord.featureLevel(keys));
     }
   }
 

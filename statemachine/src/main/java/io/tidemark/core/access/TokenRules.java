@@ -62,11 +62,11 @@ public final class TokenRules {
       Transition transition, Envelope envelope, TokenCommand.PutTokenIssuer command) {
     Authority own = Authority.of(transition, envelope);
     Rejected denied = own.denied(Permission.ROOT);
-    if (denied != null) {
+    if (denied != null && !ConfigRoles.isPlanning(transition, envelope)) {
       return denied;
     }
     Rejected excessive = own.restrictions().refusal(Restrictions.NONE, Handout.TOKEN_ISSUER);
-    if (excessive != null) {
+    if (denied == null && excessive != null) {
       return excessive;
     }
     if (!command.trusted().isValid() || !TokenIssuerRecord.areValid(command.keys())) {

@@ -77,6 +77,8 @@ public final class Transition {
   /** Whether the entry's clocks show that replicated time is current. */
   private boolean timeConfirmed;
 
+  private boolean trial;
+
   /** Begins a change outside the log, which keeps the applied position. */
   public Transition(ClusterRecord before, Tables tables) {
     this(before, tables, before.applied());
@@ -103,6 +105,16 @@ public final class Transition {
    */
   public View view() {
     return tables;
+  }
+
+  /** Notes that the entry is not in the log, and that its changes will be discarded. */
+  public void markTrial() {
+    trial = true;
+  }
+
+  /** Returns whether the entry is only tried, which can need a lesser permission. */
+  public boolean isTrial() {
+    return trial;
   }
 
   /** Returns how many changes the current command has made. */

@@ -4,6 +4,7 @@ import io.tidemark.access.Permission;
 import io.tidemark.core.access.AccessCommand;
 import io.tidemark.core.access.AccessOutcome;
 import io.tidemark.core.access.AccessRules;
+import io.tidemark.core.access.ConfigRoles;
 import io.tidemark.core.access.DeletedTenant;
 import io.tidemark.core.access.Fingerprints;
 import io.tidemark.core.access.TenantLimits;
@@ -35,9 +36,9 @@ public final class TenantRules {
 
   public static Outcome put(
       Transition transition, Envelope envelope, AccessCommand.PutTenant command) {
-    Rejected denied = AccessRules.denied(transition, envelope, Permission.ROOT);
-    if (denied != null) {
-      return denied;
+    Rejected notRoot = AccessRules.denied(transition, envelope, Permission.ROOT);
+    if (notRoot != null && !ConfigRoles.mayPutTenant(transition, envelope)) {
+      return notRoot;
     }
     if (!command.limits().isValid()) {
       return Rejected.of(RejectionReason.BAD_COMMAND, "a limit of the tenant is out of bounds");
@@ -48,10 +49,16 @@ public final class TenantRules {
       return unmet;
     }
     TenantLimits limits = command.limits().keeping(command.kept(), stored);
-    if (stored == null) {
-      return create(transition, envelope, command.tenant(), limits);
+    if (stored != null) {
+      return update(transition, stored, stored.limited(limits));
     }
-    return update(transition, stored, stored.limited(limits));
+    if (notRoot != null && FormerTenant.find(transition.view(), command.tenant()) != null) {
+      return Rejected.of(
+          RejectionReason.NOT_ALLOWED,
+          "tenant %s was deleted, and reusing its name would erase what it left; take another name, or have a root key undelete or create it"
+              .formatted(command.tenant()));
+    }
+    return create(transition, envelope, command.tenant(), limits);
   }
 
   private static Outcome create(

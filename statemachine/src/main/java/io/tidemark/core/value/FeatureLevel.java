@@ -306,6 +306,9 @@ public final class FeatureLevel {
   /** Enables audit events for changes of leader. */
   public static final int LEADER_EVENTS = 14;
 
+  /** Enables the roles {@code config-reader} and {@code config-writer}. */
+  public static final int CONFIG_ROLES = 14;
+
   /**
    * The lowest level at which a node serves: that of the previous release. Only the core must know
    * the levels below it, to replay old logs.

@@ -27,7 +27,7 @@ public final class Trial {
   public static List<Reply> applyTo(ScratchTables scratch, Entry entry) {
     LogPosition last = scratch.cluster().applied();
     List<Reply> replies =
-        ReplicatedState.apply(
+        ReplicatedState.tryOut(
             scratch,
             new LogPosition(last.term(), last.index() + 1),
             EntryEncoding.decode(EntryEncoding.encode(entry)));

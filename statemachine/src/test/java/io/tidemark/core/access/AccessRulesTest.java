@@ -314,7 +314,16 @@ final class AccessRulesTest {
   }
 
   @ParameterizedTest
-  @EnumSource(names = {"ROOT", "OPERATOR", "MONITOR", "CLUSTER_AUDITOR", "BACKUP"})
+  @EnumSource(
+      names = {
+        "ROOT",
+        "OPERATOR",
+        "MONITOR",
+        "CLUSTER_AUDITOR",
+        "BACKUP",
+        "CONFIG_READER",
+        "CONFIG_WRITER"
+      })
   void clusterWideRolesAreGrantedInTheDefaultTenantOnly(Role role) {
     makeRoot();
     byRoot(new AccessCommand.PutTenant(ACME, TenantLimits.NONE));

@@ -25,7 +25,7 @@ public record AccessCheck(
   private static final String KEY_REQUIRED = "is required: the id of a key, not the key itself";
   private static final String PERMISSION_REQUIRED =
       "is required: issue, read, create, manage, audit, keys, monitor, operate, cluster_audit,"
-          + " backup, root";
+          + " backup, config_read, config_write, root";
 
   @Override
   public void validate(FieldErrors errors) {

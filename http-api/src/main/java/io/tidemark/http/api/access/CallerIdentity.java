@@ -19,13 +19,13 @@ import org.jspecify.annotations.Nullable;
  *     external token; null without a credential
  * @param name the description of the key, if it has one
  * @param tenant the tenant that the request acts in: that of the credential, {@code default}
- *     without one, or the one that a root key names in the query
+ *     without one, or the one that the query names
  * @param access the cluster's access mode
- * @param root whether the credential has the root role, which other tenants and changes to
+ * @param root whether the credential has the root role, which IDs of other tenants and changes to
  *     destinations need in every access mode
  * @param permissions what the caller may do; in tenant {@code default}, everything unless access is
- *     enforced. Once a root key exists, {@code root}, {@code backup} and {@code cluster_audit} must
- *     be granted
+ *     enforced. Once a root key exists, {@code root}, {@code backup}, {@code cluster_audit}, {@code
+ *     config_read} and {@code config_write} must be granted
  */
 public record CallerIdentity(
     @Nullable String principal,

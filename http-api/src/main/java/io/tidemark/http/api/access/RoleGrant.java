@@ -25,7 +25,8 @@ public record RoleGrant(
     implements Validated {
 
   static final String ROLES =
-      "root, operator, admin, issuer, reader, auditor, monitor, cluster-auditor, backup, counter";
+      "root, operator, admin, issuer, reader, auditor, monitor, cluster-auditor, backup, counter,"
+          + " config-reader, config-writer";
 
   static RoleGrant of(Grant grant) {
     return new RoleGrant(

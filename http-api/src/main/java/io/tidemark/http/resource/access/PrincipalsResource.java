@@ -38,7 +38,7 @@ final class PrincipalsResource {
   @Cost(Cost.Size.SMALL)
   @RequiresPermission(
       value = Permission.READ,
-      or = {Permission.ISSUE, Permission.MONITOR, Permission.BACKUP})
+      or = {Permission.ISSUE, Permission.MONITOR, Permission.BACKUP, Permission.CONFIG_READ})
   PrincipalList getPrincipals(Exchange exchange, @QueryValue List<String> principal) {
     if (principal.size() > PRINCIPALS_MAX) {
       throw HttpProblems.invalid(

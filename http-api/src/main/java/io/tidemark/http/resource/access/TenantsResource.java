@@ -81,7 +81,7 @@ final class TenantsResource {
    */
   @Get
   @Cost(Cost.Size.LARGE)
-  @RequiresPermission(Permission.ROOT)
+  @RequiresPermission(Permission.CONFIG_READ)
   TenantList listTenants(
       @QueryValue("page_size") @Min(1) @Max(1_000) @Nullable Integer pageSize,
       @QueryValue("page_token") @Nullable String pageToken,
@@ -108,7 +108,7 @@ final class TenantsResource {
    */
   @Get("/{tenant}")
   @Cost(Cost.Size.SMALL)
-  @RequiresPermission(Permission.ROOT)
+  @RequiresPermission(Permission.CONFIG_READ)
   @Errors(Code.TENANT_NOT_FOUND)
   @ApiResponse(
       responseCode = "200",
@@ -126,7 +126,7 @@ final class TenantsResource {
   /** Create a tenant or change its quotas. An omitted quota stays, and null removes it. */
   @Put("/{tenant}")
   @Cost(Cost.Size.SMALL)
-  @RequiresPermission(Permission.ROOT)
+  @RequiresPermission(Permission.CONFIG_WRITE)
   @Honours({Guard.IF_MATCH, Guard.IF_NONE_MATCH})
   @ApiResponse(
       responseCode = "200",

@@ -57,7 +57,7 @@ final class TokenIssuersResource {
   /** List trusted token issuers. */
   @Get
   @Cost(Cost.Size.LARGE)
-  @RequiresPermission(Permission.ROOT)
+  @RequiresPermission(Permission.CONFIG_READ)
   TokenIssuerList listTokenIssuers() {
     return new TokenIssuerList(
         tokenIssuers().all().stream().map(entry -> TokenIssuerResponse.of(entry, null)).toList());
@@ -66,7 +66,7 @@ final class TokenIssuersResource {
   /** Get a token issuer. */
   @Get("/{issuer}")
   @Cost(Cost.Size.SMALL)
-  @RequiresPermission(Permission.ROOT)
+  @RequiresPermission(Permission.CONFIG_READ)
   @Errors(Code.TOKEN_ISSUER_NOT_FOUND)
   @ApiResponse(
       responseCode = "200",

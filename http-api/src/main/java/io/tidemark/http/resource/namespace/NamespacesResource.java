@@ -91,7 +91,7 @@ final class NamespacesResource {
    */
   @Get
   @Cost(Cost.Size.LARGE)
-  @RequiresPermission(Permission.READ)
+  @RequiresPermission(value = Permission.READ, or = Permission.CONFIG_READ)
   @Errors(Code.PAGE_TOKEN_INVALID)
   NamespacePage listNamespaces(
       Exchange exchange,
@@ -127,7 +127,7 @@ final class NamespacesResource {
    */
   @Get("/{name}")
   @Cost(Cost.Size.SMALL)
-  @RequiresPermission(Permission.READ)
+  @RequiresPermission(value = Permission.READ, or = Permission.CONFIG_READ)
   @ApiResponse(
       responseCode = "200",
       headers = @Header(name = "ETag", description = ETAG, schema = @Schema(type = "string")))
@@ -153,7 +153,10 @@ final class NamespacesResource {
    */
   @Put("/{name}")
   @Cost(Cost.Size.SMALL)
-  @RequiresPermission(value = Permission.MANAGE, or = Permission.CREATE)
+  @RequiresPermission(
+      value = Permission.MANAGE,
+      or = {Permission.CREATE, Permission.CONFIG_WRITE},
+      dryRun = Permission.CONFIG_READ)
   @Honours({Guard.IF_MATCH, Guard.IF_NONE_MATCH})
   @RequestBody(content = @Content(schema = @Schema(implementation = RuleRequest.class)))
   @ApiResponse(
@@ -189,7 +192,9 @@ final class NamespacesResource {
             Objects.requireNonNullElse(spelling, ""));
     Grants grants = exchange.context().caller().grants();
     boolean onlyCounters =
-        grants.allow(Permission.CREATE, name) && !grants.allow(Permission.MANAGE, name);
+        grants.allow(Permission.CREATE, name)
+            && !grants.allow(Permission.MANAGE, name)
+            && !exchange.context().caller().mayConfigure(dryRun);
     if (!fields.has("kind")) {
       if (onlyCounters) {
         services.require(exchange, Permission.MANAGE, namespace);
@@ -234,7 +239,10 @@ final class NamespacesResource {
   @Patch("/{name}")
   @Idempotent
   @Cost(Cost.Size.SMALL)
-  @RequiresPermission(Permission.MANAGE)
+  @RequiresPermission(
+      value = Permission.MANAGE,
+      or = Permission.CONFIG_WRITE,
+      dryRun = Permission.CONFIG_READ)
   @Honours({Guard.IF_MATCH, Guard.IF_NONE_MATCH})
   @RequestBody(content = @Content(schema = @Schema(implementation = RuleRequest.class)))
   @ApiResponse(

@@ -129,12 +129,22 @@ public record Caller(
     return may(Permission.READ, namespace) || may(Permission.ISSUE, namespace);
   }
 
-  /** Returns a copy that acts in another tenant. */
+  /** Returns whether the caller may be shown the rule and the status of a namespace. */
+  public boolean mayReadRule(NamespaceName namespace) {
+    return may(Permission.READ, namespace) || grants.allow(Permission.CONFIG_READ, null);
+  }
+
+  /** Returns whether a role for all tenants' definitions allows a change, or its dry run. */
+  public boolean mayConfigure(boolean dryRun) {
+    return grants.allow(dryRun ? Permission.CONFIG_READ : Permission.CONFIG_WRITE, null);
+  }
+
+  /** Returns a copy that acts in another tenant, with only the grants that apply there. */
   public Caller in(TenantId other) {
     return new Caller(
         principal,
         other,
-        grants,
+        grants.inOtherTenants(),
         false,
         fault,
         from,

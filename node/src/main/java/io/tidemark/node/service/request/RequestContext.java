@@ -60,6 +60,11 @@ public record RequestContext(
     return new RequestContext(other, requestId, dryRun, running, progress);
   }
 
+  /** Returns a copy whose commands are only tried. */
+  public RequestContext asDryRun() {
+    return new RequestContext(caller, requestId, true, running, progress);
+  }
+
   /** Returns a copy for a request that may wait. */
   public RequestContext in(RunningRequest request) {
     return new RequestContext(caller, requestId, dryRun, request, progress);
