@@ -141,7 +141,7 @@ public final class Tidemark implements Runnable {
   private static Object subcommand(
       String name, Member.Start start, Map<String, String> environment) {
     return switch (name) {
-      case "demo" -> new DemoCommand(environment);
+      case "demo" -> new DemoCommand(start, environment);
       case "generate" -> new GenerateCommand();
       case "decode" -> new DecodeCommand();
       case "search" -> new SearchCommand();

@@ -19,9 +19,9 @@ import picocli.CommandLine.Spec;
 /** What the processes of voters and issuers share: logging, tracing, signals and their flags. */
 final class NodeProcess {
   /** Read by logback.xml. */
-  private static final String LOG_LEVEL_PROPERTY = "tidemark.log.level";
+  static final String LOG_LEVEL_PROPERTY = "tidemark.log.level";
 
-  private static final String LOG_REQUESTS_PROPERTY = "tidemark.log.requests";
+  static final String LOG_REQUESTS_PROPERTY = "tidemark.log.requests";
   private static final String LOG_FORMAT_PROPERTY = "tidemark.log.format";
   private static final String JSON_APPENDER = "-json";
 

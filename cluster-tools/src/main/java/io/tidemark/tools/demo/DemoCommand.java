@@ -1,13 +1,17 @@
 package io.tidemark.tools.demo;
 
+import io.tidemark.server.Member;
 import io.tidemark.server.command.ExitCode;
+import io.tidemark.tools.client.ClientOptions.Output;
 import io.tidemark.tools.client.Failure;
 import io.tidemark.tools.output.CommandOutput;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -16,23 +20,29 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-/** Runs a local cluster for trying out Tidemark. */
+/** Runs a local cluster for trying out Tidemark, or one node for tests. */
 @Command(
     name = "demo",
-    description = "Run a local cluster of separate processes until Ctrl-C.",
+    description = {
+      "Run a local cluster until Ctrl-C, or one node for tests.",
+      "With --nodes 1, the node runs in this process, ends with the process that started it, and"
+          + " takes a free port for each 0."
+    },
     footer = {
       "",
       "Examples:",
       "  tidemark demo",
       "  tidemark demo --sample-data --access",
-      "  tidemark demo --nodes 5 --data-dir ./demo --http-port 9080"
+      "  tidemark demo --nodes 5 --data-dir ./demo --http-port 9080",
+      "  tidemark demo --nodes 1 --http-port 0 --redis-port 0 -o json"
     })
 public final class DemoCommand implements Callable<Integer> {
-  private static final int PORT_MAX = 65_535;
+  private static final int RAFT_PORT_DEFAULT = 7400;
 
   /** Set by the launcher. */
   private static final String HOME_PROPERTY = "tidemark.home";
 
+  private final Member.Start start;
   private final Map<String, String> environment;
 
   @Spec private CommandSpec spec;
@@ -40,7 +50,7 @@ public final class DemoCommand implements Callable<Integer> {
   @Option(
       names = "--nodes",
       paramLabel = "N",
-      description = "How many nodes: 3 (the default) or 5.")
+      description = "How many nodes: 1, 3 (the default) or 5.")
   private int nodes = 3;
 
   @Option(
@@ -60,8 +70,16 @@ public final class DemoCommand implements Callable<Integer> {
   @Option(
       names = "--raft-port",
       paramLabel = "PORT",
-      description = "The first of the nodes' consecutive Raft ports (default: ${DEFAULT-VALUE}).")
-  private int raftPort = 7400;
+      description =
+          "The first of the nodes' consecutive Raft ports (default: 7400, or a free one for one"
+              + " node).")
+  private @Nullable Integer raftPort;
+
+  @Option(
+      names = "--redis-port",
+      paramLabel = "PORT",
+      description = "The first of the nodes' consecutive Redis ports (default: none).")
+  private @Nullable Integer redisPort;
 
   @Option(
       names = "--sample-data",
@@ -71,79 +89,90 @@ public final class DemoCommand implements Callable<Integer> {
   @Option(names = "--access", description = "Enforce access control, and print the root key.")
   private boolean access;
 
-  public DemoCommand(Map<String, String> environment) {
+  @Option(
+      names = {"-o", "--output"},
+      paramLabel = "FORMAT",
+      description =
+          "With json, one node prints only a line with its addresses, once it serves (default:"
+              + " table).")
+  private Output output = Output.TABLE;
+
+  public DemoCommand(Member.Start start, Map<String, String> environment) {
+    this.start = start;
     this.environment = environment;
   }
 
   @Override
   public Integer call() throws IOException, InterruptedException {
-    checkOptions();
+    int raft = Objects.requireNonNullElse(raftPort, nodes == 1 ? 0 : RAFT_PORT_DEFAULT);
+    DemoPorts ports = new DemoPorts(nodes, httpPort, raft, redisPort);
+    checkOptions(ports);
+    List<String> taken = ports.taken(sampleData);
+    if (!taken.isEmpty()) {
+      return CommandOutput.fail(spec, new Failure(ExitCode.FAILED, taken));
+    }
+    DemoScreen screen =
+        new DemoScreen(
+            spec.commandLine().getOut(), spec.commandLine().getErr(), output == Output.JSON);
+    return nodes == 1
+        ? new SingleNodeRun(start, screen, access, System::nanoTime)
+            .run(ports, dataDir, environment)
+        : runCluster(ports, screen);
+  }
+
+  private int runCluster(DemoPorts ports, DemoScreen screen)
+      throws IOException, InterruptedException {
     String home = System.getProperty(HOME_PROPERTY);
     if (home == null) {
       return CommandOutput.fail(
           spec,
-          new Failure(
+          Failure.of(
               ExitCode.FAILED,
-              List.of("no distribution to start nodes from; use the launcher: ./tidemark demo")));
-    }
-    List<String> taken = DemoPorts.taken(nodes, httpPort, raftPort);
-    if (sampleData) {
-      DemoPorts.addIfTaken(
-          webhookPort(),
-          "webhooks of the sample shop",
-          httpPort > raftPort ? "--http-port" : "--raft-port",
-          taken);
-    }
-    if (!taken.isEmpty()) {
-      return CommandOutput.fail(spec, new Failure(ExitCode.FAILED, taken));
+              "no distribution to start nodes from; use the launcher: ./tidemark demo"));
     }
     DemoDirectory directory = DemoDirectory.open(dataDir);
-    List<DemoNode> demoNodes = demoNodes(directory.path());
-    DemoLauncher launcher = new DemoLauncher(Path.of(home, "tidemark"), demoNodes, environment);
-    DemoScreen screen =
-        new DemoScreen(
-            spec.commandLine().getOut(), spec.commandLine().getErr(), demoNodes, launcher);
-    DemoSetup setup =
-        new DemoSetup(demoNodes, access, sampleData ? new ShopWebhooks(webhookPort()) : null);
-    return new DemoRun(demoNodes, launcher, screen, setup, System::nanoTime).run(directory).code();
-  }
-
-  /**
-   * Follows the nodes' ports. It is the same in every run, because compensations keep their URL.
-   */
-  private int webhookPort() {
-    return Math.max(httpPort, raftPort) + nodes;
-  }
-
-  private void checkOptions() {
-    if (nodes != 3 && nodes != 5) {
-      throw new ParameterException(spec.commandLine(), "--nodes %d: 3 or 5".formatted(nodes));
-    }
-    checkPort("--http-port", httpPort);
-    checkPort("--raft-port", raftPort);
-    if (Math.abs(httpPort - raftPort) < nodes) {
-      throw new ParameterException(
-          spec.commandLine(),
-          "--http-port %d and --raft-port %d: the ranges of %d ports overlap"
-              .formatted(httpPort, raftPort, nodes));
-    }
-  }
-
-  private void checkPort(String option, int port) {
-    int ports = sampleData ? nodes + 1 : nodes;
-    if (port < 1 || port + ports - 1 > PORT_MAX) {
-      throw new ParameterException(
-          spec.commandLine(),
-          "%s %d: the range of %d ports must lie within 1 to %d"
-              .formatted(option, port, ports, PORT_MAX));
-    }
-  }
-
-  private List<DemoNode> demoNodes(Path directory) {
-    List<DemoNode> demoNodes = new ArrayList<>();
+    List<DemoNode> cluster = new ArrayList<>();
     for (int i = 0; i < nodes; i++) {
-      demoNodes.add(DemoNode.of(i + 1, httpPort + i, raftPort + i, directory));
+      Integer redis = redisPort == null ? null : redisPort + i;
+      cluster.add(DemoNode.of(i + 1, ports.http() + i, ports.raft() + i, redis, directory.path()));
     }
-    return List.copyOf(demoNodes);
+    DemoLauncher launcher = new DemoLauncher(Path.of(home, "tidemark"), cluster, environment);
+    DemoSetup setup =
+        new DemoSetup(cluster, access, sampleData ? new ShopWebhooks(ports.webhooks()) : null);
+    return new DemoRun(cluster, launcher, screen, setup, System::nanoTime).run(directory).code();
+  }
+
+  private void checkOptions(DemoPorts ports) {
+    if (nodes != 1 && nodes != 3 && nodes != 5) {
+      throw usage("--nodes %d: 1, 3 or 5".formatted(nodes));
+    }
+    if (nodes == 1 && sampleData) {
+      throw usage("--sample-data needs 3 or 5 nodes");
+    }
+    if (nodes > 1 && output == Output.JSON) {
+      throw usage("-o json needs --nodes 1");
+    }
+    ports
+        .mistake(sampleData)
+        .ifPresent(mistake -> {
+          throw usage(mistake);
+        });
+    if (dataDir == null) {
+      return;
+    }
+    if (nodes == 1 && Files.exists(dataDir.resolve("n2"))) {
+      throw usage(
+          "%s has the data of several nodes; leave out --nodes 1, or choose another --data-dir"
+              .formatted(dataDir));
+    }
+    if (nodes > 1 && Files.exists(dataDir.resolve(SingleNodeRun.RAFT_PORT_FILE))) {
+      throw usage(
+          "%s has the data of one node; add --nodes 1, or choose another --data-dir"
+              .formatted(dataDir));
+    }
+  }
+
+  private ParameterException usage(String message) {
+    return new ParameterException(spec.commandLine(), message);
   }
 }

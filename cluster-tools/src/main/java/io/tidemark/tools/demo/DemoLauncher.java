@@ -1,7 +1,6 @@
 package io.tidemark.tools.demo;
 
 import io.tidemark.files.PrivateFiles;
-import io.tidemark.node.config.Discovery;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -9,7 +8,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.stream.Collectors;
 
 /** Starts the demo's nodes with the same launcher and JVM as this process. */
 final class DemoLauncher {
@@ -20,7 +18,7 @@ final class DemoLauncher {
       Set.of("TIDEMARK_LOG", "TIDEMARK_LOG_REQUESTS", "TIDEMARK_JAVA_OPTS");
 
   private final Path executable;
-  private final String peers;
+  private final List<DemoNode> nodes;
   private final Map<String, String> environment;
 
   /**
@@ -28,10 +26,7 @@ final class DemoLauncher {
    */
   DemoLauncher(Path executable, List<DemoNode> nodes, Map<String, String> environment) {
     this.executable = executable;
-    this.peers =
-        nodes.stream()
-            .map(node -> node.name() + "=" + node.raft())
-            .collect(Collectors.joining(","));
+    this.nodes = List.copyOf(nodes);
     this.environment = environment;
   }
 
@@ -60,25 +55,9 @@ final class DemoLauncher {
 
   /** Returns the command line that starts a node manually. */
   List<String> command(DemoNode node) {
-    return new ArrayList<>(
-        List.of(
-            executable.toString(),
-            "server",
-            "--name",
-            node.name(),
-            "--data-dir",
-            node.dataDir().toString(),
-            "--http",
-            node.http(),
-            "--raft",
-            node.raft(),
-            // A laptop that sleeps may pause a virtual machine, which looks like a jump of the
-            // clock.
-            "--step-limit",
-            "60d",
-            "--peers",
-            peers,
-            "--cluster-id-file",
-            Discovery.NO_RECORD));
+    List<String> command = new ArrayList<>(List.of(executable.toString(), "server"));
+    node.settings(nodes)
+        .forEach((name, value) -> command.addAll(List.of("--" + name.replace('_', '-'), value)));
+    return command;
   }
 }

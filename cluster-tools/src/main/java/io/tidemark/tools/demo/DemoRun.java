@@ -1,11 +1,7 @@
 package io.tidemark.tools.demo;
 
 import io.tidemark.clock.Ticker;
-import io.tidemark.node.cluster.process.HeldTimeWatch;
 import io.tidemark.server.command.ExitCode;
-import io.tidemark.tools.client.ApiCall;
-import io.tidemark.tools.client.ApiClient;
-import io.tidemark.tools.client.ApiResult;
 import java.io.IOException;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -124,7 +120,7 @@ final class DemoRun {
     while (!waiting.isEmpty()) {
       Event event = events.poll(POLL_MILLIS, TimeUnit.MILLISECONDS);
       if (event instanceof Event.Ended(DemoNode node, int exitCode)) {
-        screen.showEnded(node, exitCode, 0);
+        showEnded(node, exitCode, 0);
         return false;
       }
       if (event != null) {
@@ -133,14 +129,9 @@ final class DemoRun {
       }
       long elapsedMillis = TimeUnit.NANOSECONDS.toMillis(ticker.nanos() - started);
       for (DemoNode node : List.copyOf(waiting)) {
-        if (!(readiness(node) instanceof ApiResult.Response response)) {
-          continue;
-        }
-        if (response.succeeded()) {
+        if (setup.isReady(node, directory.path(), screen::say)) {
           waiting.remove(node);
           screen.say("%s is ready after %.1f s".formatted(node.name(), elapsedMillis / 1_000.0));
-        } else if (response.text().contains(HeldTimeWatch.HELD)) {
-          setup.acceptTimeStep(directory.path(), screen::say);
         }
       }
       if (elapsedMillis > READY_MILLIS_MAX) {
@@ -167,13 +158,9 @@ final class DemoRun {
     }
     Map<DemoNode, Long> pids = new LinkedHashMap<>();
     processes.forEach((node, process) -> pids.put(node, process.pid()));
-    screen.showCluster(pids, setup);
+    screen.showCluster(nodes, pids, setup);
     setup.startShop(screen);
     return true;
-  }
-
-  private static ApiResult readiness(DemoNode node) {
-    return new ApiClient(List.of(node.endpoint())).call(ApiCall.get("/health/readiness"));
   }
 
   private ExitCode watch() throws InterruptedException {
@@ -187,13 +174,26 @@ final class DemoRun {
         case Event.Ended(DemoNode node, int exitCode) -> {
           running--;
           if (!stopIsNext()) {
-            screen.showEnded(node, exitCode, running);
+            showEnded(node, exitCode, running);
           }
         }
       }
     }
     screen.say("no node is left");
     return ExitCode.FAILED;
+  }
+
+  private void showEnded(DemoNode node, int exitCode, int running) {
+    screen.showEnded(node, exitCode);
+    if (running > 0) {
+      screen.say(
+          running > nodes.size() / 2
+              ? "the cluster goes on with %d of %d nodes".formatted(running, nodes.size())
+              : "%d of %d nodes run: no majority, so they only issue what they hold"
+                  .formatted(running, nodes.size()));
+      screen.say(
+          "to start it again, in another terminal: " + String.join(" ", launcher.command(node)));
+    }
   }
 
   /** Returns whether a stop is pending. Nodes also get Ctrl-C, and may exit before we see it. */

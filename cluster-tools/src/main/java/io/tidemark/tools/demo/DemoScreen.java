@@ -1,5 +1,6 @@
 package io.tidemark.tools.demo;
 
+import io.tidemark.http.json.ApiJson;
 import io.tidemark.tools.output.Columns;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -7,6 +8,7 @@ import java.io.RandomAccessFile;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -20,14 +22,12 @@ final class DemoScreen {
 
   private final PrintWriter out;
   private final PrintWriter err;
-  private final List<DemoNode> nodes;
-  private final DemoLauncher launcher;
+  private final boolean json;
 
-  DemoScreen(PrintWriter out, PrintWriter err, List<DemoNode> nodes, DemoLauncher launcher) {
+  DemoScreen(PrintWriter out, PrintWriter err, boolean json) {
     this.out = out;
     this.err = err;
-    this.nodes = List.copyOf(nodes);
-    this.launcher = launcher;
+    this.json = json;
   }
 
   void say(String line) {
@@ -35,7 +35,7 @@ final class DemoScreen {
     err.flush();
   }
 
-  void showCluster(Map<DemoNode, Long> pids, DemoSetup setup) {
+  void showCluster(List<DemoNode> nodes, Map<DemoNode, Long> pids, DemoSetup setup) {
     List<List<String>> rows = new ArrayList<>();
     for (DemoNode node : nodes) {
       rows.add(
@@ -48,9 +48,46 @@ final class DemoScreen {
     }
     out.println();
     out.print(Columns.aligned(List.of("NODE", "HTTP", "RAFT", "PID", "LOG"), rows));
+    showUse(nodes, setup);
+    out.println("  kill -9 one of the PIDs above, and go on with the others");
+    out.println();
+    out.println("Ctrl-C stops all nodes.");
+    out.flush();
+  }
+
+  /** Shows the node that runs in this process. */
+  void showNode(DemoNode node, Path directory, DemoSetup setup) {
+    if (json) {
+      Map<String, Object> line = new LinkedHashMap<>();
+      line.put("http", "http://" + node.http());
+      if (node.redis() != null) {
+        line.put("redis", "redis://" + node.redis());
+      }
+      line.put("raft", node.raft());
+      if (setup.rootKey() != null) {
+        line.put("root_key", setup.rootKey());
+      }
+      line.put("data_dir", directory.toString());
+      line.put("pid", ProcessHandle.current().pid());
+      out.println(ApiJson.MAPPER.writeValueAsString(line));
+    } else {
+      out.println("One node serves at http://" + node.http());
+      showUse(List.of(node), setup);
+      out.println();
+      out.println("Ctrl-C stops it.");
+    }
+    out.flush();
+  }
+
+  private void showUse(List<DemoNode> nodes, DemoSetup setup) {
     out.println();
     out.printf("Console:       http://%s/console%n", nodes.getFirst().http());
     out.printf("API reference: http://%s/docs%n", nodes.getFirst().http());
+    if (nodes.getFirst().redis() != null) {
+      out.println(
+          "Redis:         "
+              + nodes.stream().map(DemoNode::redis).collect(Collectors.joining(", ")));
+    }
     if (setup.rootKey() != null) {
       out.println("Root key:      " + setup.rootKey());
     }
@@ -62,18 +99,15 @@ final class DemoScreen {
           "  export TIDEMARK_API_KEY=" + Objects.requireNonNullElse(setup.rootKey(), "YOUR_KEY"));
       curl += "-H \"X-API-Key: $TIDEMARK_API_KEY\" ";
     }
-    for (String example : examples(setup.hasSampleData())) {
+    for (String example : examples(nodes, setup.hasSampleData())) {
       out.println("  " + example.replace("curl ", curl));
     }
-    out.println();
-    out.println("Ctrl-C stops all nodes.");
-    out.flush();
   }
 
-  private List<String> examples(boolean sampleData) {
+  private static List<String> examples(List<DemoNode> nodes, boolean sampleData) {
     String first = "http://" + nodes.get(0).http();
-    String second = "http://" + nodes.get(1).http();
-    String third = "http://" + nodes.get(2).http();
+    String second = "http://" + nodes.get(1 % nodes.size()).http();
+    String third = "http://" + nodes.get(2 % nodes.size()).http();
     String endpoints =
         nodes.get(0).httpPort() == HTTP_PORT_DEFAULT
             ? ""
@@ -86,26 +120,16 @@ final class DemoScreen {
             : "curl -X PUT %s/v1/namespaces/orders -d '{\"kind\":\"sequence\"}'".formatted(third),
         "curl -X POST %s/generate -d '{\"namespace\":\"orders\"}'".formatted(first),
         "curl %s/v1/cluster".formatted(second),
-        "./tidemark cluster status" + endpoints,
-        "kill -9 one of the PIDs above, and go on with the others");
+        "./tidemark cluster status" + endpoints);
   }
 
   /** Reports a node's unexpected exit. */
-  void showEnded(DemoNode node, int exitCode, int running) {
+  void showEnded(DemoNode node, int exitCode) {
     say(
         "%s ended with exit code %d; the last lines of %s:"
             .formatted(node.name(), exitCode, node.log()));
     for (String line : lastLines(node.log())) {
       err.println("  | " + line);
-    }
-    int majority = nodes.size() / 2 + 1;
-    if (running > 0) {
-      say(
-          running >= majority
-              ? "the cluster goes on with %d of %d nodes".formatted(running, nodes.size())
-              : "%d of %d nodes run: no majority, so they only issue what they hold"
-                  .formatted(running, nodes.size()));
-      say("to start it again, in another terminal: " + String.join(" ", launcher.command(node)));
     }
   }
 

@@ -1,8 +1,12 @@
 package io.tidemark.tools.demo;
 
 import io.tidemark.access.ApiKeyText;
+import io.tidemark.node.cluster.process.HeldTimeWatch;
 import io.tidemark.node.config.ApiKeyFile;
 import io.tidemark.tools.access.NewRootKey;
+import io.tidemark.tools.client.ApiCall;
+import io.tidemark.tools.client.ApiClient;
+import io.tidemark.tools.client.ApiResult;
 import io.tidemark.tools.client.Failure;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -49,6 +53,18 @@ final class DemoSetup implements AutoCloseable {
   /** Returns the root key, or null if the demo has none. */
   @Nullable String rootKey() {
     return rootKey;
+  }
+
+  /** Returns whether a node is ready. If a step of time holds it back, tries to accept that. */
+  boolean isReady(DemoNode node, Path directory, Consumer<String> say) {
+    if (!(new ApiClient(List.of(node.endpoint())).call(ApiCall.get("/health/readiness"))
+        instanceof ApiResult.Response response)) {
+      return false;
+    }
+    if (!response.succeeded() && response.text().contains(HeldTimeWatch.HELD)) {
+      acceptTimeStep(directory, say);
+    }
+    return response.succeeded();
   }
 
   /**

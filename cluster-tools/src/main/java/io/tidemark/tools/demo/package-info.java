@@ -1,4 +1,4 @@
-/** {@code tidemark demo}: a whole cluster on this machine. */
+/** {@code tidemark demo}: a whole cluster on this machine, or one node for tests. */
 @NullMarked
 package io.tidemark.tools.demo;
 

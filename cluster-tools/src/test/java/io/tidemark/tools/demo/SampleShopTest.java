@@ -46,7 +46,7 @@ final class SampleShopTest {
   @Test
   void theShopIsAddedOnceAndKeepsSellingWithAccessEnforced() throws Exception {
     int port = FreePorts.row(3);
-    DemoNode node = DemoNode.of(1, port, port + 1, directory);
+    DemoNode node = DemoNode.of(1, port, port + 1, null, directory);
     Member member =
         ServingMember.start(
             new NodeConfig(
