@@ -61,6 +61,21 @@ test('a key is shown once, and can be rotated and revoked', async ({ page }) => 
   await expect(row).toHaveCount(0);
 });
 
+test('a key is edited without a new secret, and keeps the other fields', async ({ page }) => {
+  const body = { description: unique('Edited'), grants: [{ role: 'issuer' }], expires_in: '90d' };
+  const { id, key, expires_at } = await api<Key>('POST /v1/keys', body);
+  await open(page, `/keys?search=${id}`);
+  await rows(page, 'API keys').getByRole('button', { name: 'Edit' }).click();
+  await field(page, 'Role').selectOption('reader');
+  await answer(page, 'Save key', { Namespaces: 'shop.*', 'IDs per second': '50' });
+
+  await expect(rows(page, 'API keys')).toContainText(['reader on shop.*']);
+  expect(await api<Key>(`GET /v1/keys/${id}`)).toMatchObject({ expires_at, limits: { ids_per_second: '50' } });
+  expect(await api<CallerIdentity>('GET /v1/caller', undefined, key ?? '')).toMatchObject({
+    permissions: [{ permission: 'read', namespaces: ['shop.*'] }],
+  });
+});
+
 test('after a lost response, a key can rotate itself again', async ({ page }) => {
   const body = { description: unique('Own'), grants: [{ role: 'admin' }] };
   const { id, key } = await api<Key>('POST /v1/keys', body);
@@ -74,7 +89,7 @@ test('after a lost response, a key can rotate itself again', async ({ page }) =>
   await answer(page, 'Rotate key', { 'The old secret works for': '1s' });
   await takeSecret(page);
 
-  await expect(buttons).toHaveText(['Rotate', 'Revoke']);
+  await expect(buttons).toHaveText(['Edit', 'Rotate', 'Revoke']);
   await expect.poll(() => statusWith(old)).toBe(401);
 });
 
@@ -200,7 +215,7 @@ test('the last root key, cluster-wide roles in another tenant and deleting a ten
   const root = keys.filter(({ id }) => rootKey.includes(id));
   await page.route('/v1/keys?limit=50', (route) => route.fulfill({ json: { keys: root } }), { times: 1 });
   await open(page, '/keys');
-  await expect(rows(page, 'API keys').getByRole('button')).toHaveText(['Rotate']);
+  await expect(rows(page, 'API keys').getByRole('button')).toHaveText(['Edit', 'Rotate']);
 
   const tenant = unique('keyed');
   await api(`PUT /v1/tenants/${tenant}`, {});

@@ -1,10 +1,11 @@
-// API keys: create, rotate and revoke.
+// API keys: create, edit, rotate and revoke.
 
 /** @import { Key, KeyPage, RevokedKey } from '#api' */
 /** @import { Page, Resource, View } from '../core/view.js' */
+/** @import { Field } from '../ui/form.js' */
 import { html, nothing } from 'lit-html';
 import { credential, idempotencyHeader, path } from '../core/api.js';
-import { askToSignIn, can, currentTenant, session, signIn } from '../core/session.js';
+import { askToSignIn, can, currentTenant, identify, session, signIn } from '../core/session.js';
 import { ask, inform, toast, warningsOf } from '../ui/dialog.js';
 import { filters } from '../ui/form.js';
 import { code, relativeTime, time } from '../ui/format.js';
@@ -25,6 +26,8 @@ const CLUSTER_ROLES = [
   ['monitor', 'Monitor: reads the status and metrics'],
   ['operator', 'Operator: manages nodes'],
   ['cluster-auditor', 'Cluster auditor: reads the events of all tenants'],
+  ['config-reader', 'Config reader: reads the rules and quotas of all tenants'],
+  ['config-writer', 'Config writer: also changes them'],
   ['backup', 'Backup: downloads the whole state'],
   ['root', 'Root: everything in all tenants'],
 ];
@@ -62,6 +65,7 @@ export function keysPage(view) {
 
   /** @param {Key} key */
   const buttons = (key) => html`
+    ${key.expired ? nothing : html`<button type="button" aria-label="Edit ${key.id}" @click=${thenReload(() => edit(key))}>Edit</button>`}
     ${mayRotate(key) ? rotateButton(key) : nothing}
     ${isLastRoot(key) ? nothing : html`<button type="button" aria-label="Revoke ${key.id}" @click=${thenReload(() => revoke(key))}>Revoke</button>`}`;
 
@@ -199,6 +203,81 @@ export function roles({ grants }) {
   });
 }
 
+/**
+ * @param {string} [role]
+ * @param {string} [namespaces]
+ * @returns {Field[]}
+ */
+function grantFields(role, namespaces) {
+  const ofCluster = session.caller?.root && currentTenant() === 'default';
+  const options = [...TENANT_ROLES, ...CLUSTER_ROLES.filter(([each]) => ofCluster || each === role)];
+  return [
+    { name: 'role', label: 'Role', value: role, options },
+    {
+      name: 'namespaces',
+      label: 'Namespaces',
+      value: namespaces,
+      placeholder: 'all',
+      hint: 'Such as: invoices, shop.*',
+    },
+  ];
+}
+
+/** @param {string | undefined} text */
+function listOf(text) {
+  return text ? text.split(/[\s,;]+/).filter(Boolean) : null;
+}
+
+/**
+ * Sends only what was edited, so that another user's change of the other fields stays.
+ * @param {Key} key
+ */
+async function edit(key) {
+  const grant = key.grants.length === 1 ? key.grants[0] : undefined;
+  /** @type {Field[]} */
+  const fields = [
+    { name: 'description', label: 'Description', value: key.description },
+    ...(grant ? grantFields(grant.role, grant.namespaces?.join(', ').replace(/^\*$/, '')) : []),
+    { name: 'networks', label: 'Networks', value: key.networks.join(', '), placeholder: 'any' },
+    {
+      name: 'limits.ids_per_second',
+      label: 'IDs per second',
+      value: key.limits.ids_per_second,
+      placeholder: 'no limit',
+      hint: 'The keys that this one has created share it.',
+    },
+    { name: 'expires_in', label: 'Expires in', placeholder: 'as before, or such as 90d or never' },
+  ];
+  /** @type {Key | undefined} */
+  const changed = await ask({
+    title: `Edit key ${titleOf(key)}`,
+    text: `The secret stays the same. ${grant ? '' : 'To change its several roles, use tidemark key update.'}`,
+    fields,
+    confirm: 'Save key',
+    request: (values) => {
+      const edited = fields.filter(({ name, value }) => values[name] !== (value ?? '')).map(({ name }) => name);
+      const { description, role, namespaces, networks, expires_in } = values;
+      const rate = values['limits.ids_per_second'];
+      const newGrant = edited.includes('role') || edited.includes('namespaces');
+      const body = {
+        ...(edited.includes('description') && { description }),
+        ...(newGrant && { grants: [{ role, namespaces: listOf(namespaces) }] }),
+        ...(edited.includes('networks') && { networks: listOf(networks) }),
+        ...(edited.includes('limits.ids_per_second') && { limits: { ids_per_second: rate || null } }),
+        ...(expires_in && { expires_in: expires_in === 'never' ? null : expires_in }),
+      };
+      return { method: 'PATCH', path: path`/v1/keys/${key.id}`, body };
+    },
+  });
+  if (!changed) return;
+  const holding = changed.still_holding?.map(
+    ({ node, until }) => html`<p>${node} did not respond, and may use the former settings until ${time(until)}.</p>`,
+  );
+  if (changed.warnings || holding?.length) await inform('Key saved', html`${warningsOf(changed)} ${holding}`);
+  else toast(`Saved key ${key.id}.`);
+  if (isOwn(key)) await identify().catch(askToSignIn);
+}
+
 async function create() {
   const headers = idempotencyHeader();
   /** @type {Key | undefined} */
@@ -211,13 +290,7 @@ async function create() {
         required: true,
         hint: 'Who or what will use it. Documents and events show this name.',
       },
-      {
-        name: 'role',
-        label: 'Role',
-        options:
-          session.caller?.root && currentTenant() === 'default' ? [...TENANT_ROLES, ...CLUSTER_ROLES] : TENANT_ROLES,
-      },
-      { name: 'namespaces', label: 'Namespaces', placeholder: 'all', hint: 'Such as: invoices, shop.*' },
+      ...grantFields(),
       { name: 'expires_in', label: 'Expires in', placeholder: 'with your key, or such as 90d or 1y' },
     ],
     confirm: 'Create key',
@@ -227,7 +300,7 @@ async function create() {
       headers,
       body: {
         description,
-        grants: [{ role, namespaces: namespaces ? namespaces.split(/[\s,;]+/).filter(Boolean) : null }],
+        grants: [{ role, namespaces: listOf(namespaces) }],
         expires_in: expires_in || null,
       },
     }),

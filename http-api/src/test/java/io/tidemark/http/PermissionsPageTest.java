@@ -124,7 +124,7 @@ final class PermissionsPageTest extends SharedServer {
     String method = route.substring(0, route.indexOf(' '));
     BodyPublisher body = BodyPublishers.noBody();
     if (route.equals("PUT /v1/namespaces/{name}")) { // Here the permission depends on the rule.
-      path += "?dry_run=true";
+      path += "-" + key;
       body = BodyPublishers.ofString("{\"kind\":\"sequence\"}");
     }
     Reply reply =

@@ -33,6 +33,7 @@ final class WriteGuardsTest extends SharedServer {
           Map.entry("POST /v1/generate", "{}"),
           Map.entry("POST /v1/transactions", "{}"),
           Map.entry("POST /v1/keys", "{\"grants\":[{\"role\":\"reader\"}]}"),
+          Map.entry("PATCH /v1/keys/{id}", "{\"description\":\"x\"}"),
           Map.entry("POST /v1/keys/{id}/rotate", "{}"),
           Map.entry("POST /v1/namespaces/{name}/raise", "{\"to\":\"50\"}"),
           Map.entry("PUT /v1/tenants/{tenant}", "{}"),

@@ -11,6 +11,7 @@ import io.tidemark.access.AccessMode;
 import io.tidemark.access.Grant;
 import io.tidemark.access.Grants;
 import io.tidemark.access.Role;
+import io.tidemark.core.access.KeyChange;
 import io.tidemark.core.fault.Fault;
 import io.tidemark.core.issuer.IssuerRecord;
 import io.tidemark.core.namespace.Kind;
@@ -317,6 +318,13 @@ final class IssuerNodeTest {
             Optional.empty(),
             null);
     take(first, as(first, key.key().reveal()), SEQUENCE);
+
+    var noGrants = new KeyChange(null, Grants.NONE, null, null, null);
+    assertEquals(
+        List.of(I1, I2, N1),
+        access.updateKey(admin, key.record().id(), noGrants, Precondition.none()).inForce().on());
+    assertEquals(
+        Problem.Code.NOT_ALLOWED, codeOf(issue(first, as(first, key.key().reveal()), SEQUENCE)));
 
     assertEquals(List.of(I1, I2, N1), access.revokeKey(admin, key.record().id()).inForce().on());
     assertEquals(

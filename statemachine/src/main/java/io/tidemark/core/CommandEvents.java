@@ -177,6 +177,10 @@ final class CommandEvents {
         EventText facts = created ? grants(o.key()) : none();
         add(transition, actor, created ? "key.created" : "key.rotated", o.key().id(), facts);
       }
+      case AccessOutcome.ApiKeyUpdated o -> {
+        EventText facts = o.followers() == 0 ? none() : none().put("followers", o.followers());
+        stored(transition, actor, "key", false, o.key().id(), facts, changes);
+      }
       case AccessOutcome.ApiKeyRevoked o -> add(transition, actor, "key.revoked", o.id(), none());
       case AccessOutcome.AccessSet o -> {
         EventText facts = new EventText();

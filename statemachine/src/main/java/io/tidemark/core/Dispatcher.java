@@ -2,6 +2,7 @@ package io.tidemark.core;
 
 import io.tidemark.core.access.AccessCommand;
 import io.tidemark.core.access.AccessRules;
+import io.tidemark.core.access.KeyUpdateRules;
 import io.tidemark.core.access.TokenCommand;
 import io.tidemark.core.access.TokenRules;
 import io.tidemark.core.archive.ArchiveCommand;
@@ -232,6 +233,7 @@ final class Dispatcher {
   private static Outcome access(Transition transition, Envelope envelope, AccessCommand command) {
     return switch (command) {
       case AccessCommand.CreateKey c -> AccessRules.create(transition, envelope, c);
+      case AccessCommand.UpdateKey c -> KeyUpdateRules.update(transition, envelope, c);
       case AccessCommand.RotateKey c -> AccessRules.rotate(transition, envelope, c);
       case AccessCommand.ConfirmSecret c -> AccessRules.confirm(transition, c);
       case AccessCommand.RevokeKey c -> AccessRules.revoke(transition, envelope, c);

@@ -4,6 +4,7 @@ import io.tidemark.access.Grants;
 import io.tidemark.access.NamePattern;
 import io.tidemark.core.access.AccessCommand;
 import io.tidemark.core.access.AccessRecord;
+import io.tidemark.core.access.ApiKeyRecord;
 import io.tidemark.core.access.TenantRecord;
 import io.tidemark.core.access.TokenCommand;
 import io.tidemark.core.access.TokenIssuer;
@@ -72,6 +73,7 @@ final class ObjectFields {
       case NamespaceCommand.PutNamespace c ->
           ofNamespace(NamespaceRules.live(transition, envelope.tenant(), c.namespace()));
       case AccessCommand.PutTenant c -> ofTenant(TenantRecord.of(view, c.tenant()));
+      case AccessCommand.UpdateKey c -> ofKey(view.table(ApiKeyRecord.TABLE).get(c.id()));
       case AccessCommand.SetAccessMode _, AccessCommand.BootstrapAccess _ ->
           new ObjectFields().show("mode", word(AccessRecord.of(view).mode()));
       case TokenCommand.PutTokenIssuer c -> ofTokenIssuer(view, c.name(), envelope.tenant());
@@ -174,6 +176,20 @@ final class ObjectFields {
     show("layout.sequence_bits", layout.sequenceBits());
     show("layout.order", word(layout.order()));
     show("workers", layout.workers());
+  }
+
+  private static ObjectFields ofKey(@Nullable ApiKeyRecord key) {
+    if (key == null) {
+      return NONE;
+    }
+    ApiKeyRecord.Terms terms = key.terms();
+    long endMillis = key.lifetime().endMillis();
+    return new ObjectFields()
+        .show("grants", text(terms.grants()))
+        .show("networks", terms.networks().isEmpty() ? null : String.join(", ", terms.networks()))
+        .show("ids_per_second", limit(terms.idsPerSecond()))
+        .show("expires_at", endMillis == 0 ? null : Instant.ofEpochMilli(endMillis))
+        .conceal("description", terms.description());
   }
 
   private static ObjectFields ofTenant(@Nullable TenantRecord tenant) {

@@ -25,9 +25,11 @@ import io.tidemark.core.access.AccessCommand.RevokeKey;
 import io.tidemark.core.access.AccessCommand.RotateKey;
 import io.tidemark.core.access.AccessCommand.SetAccessMode;
 import io.tidemark.core.access.AccessCommand.TakeQuota;
+import io.tidemark.core.access.AccessCommand.UpdateKey;
 import io.tidemark.core.access.AccessOutcome.AccessSet;
 import io.tidemark.core.access.AccessOutcome.ApiKeyRevoked;
 import io.tidemark.core.access.AccessOutcome.ApiKeyStored;
+import io.tidemark.core.access.AccessOutcome.ApiKeyUpdated;
 import io.tidemark.core.access.AccessOutcome.ApiKeyUseNoted;
 import io.tidemark.core.access.AccessOutcome.QuotaTaken;
 import io.tidemark.core.access.AccessOutcome.TenantDeleted;
@@ -38,6 +40,7 @@ import io.tidemark.core.access.ApiKeyRecord.Lifetime;
 import io.tidemark.core.access.ApiKeyRecord.Rate;
 import io.tidemark.core.access.ApiKeyRecord.Secrets;
 import io.tidemark.core.access.ApiKeyRecord.Terms;
+import io.tidemark.core.access.KeyChange;
 import io.tidemark.core.access.TenantLimits;
 import io.tidemark.core.access.TenantLimits.Kept;
 import io.tidemark.core.access.TenantRecord;
@@ -85,6 +88,15 @@ final class AccessEncoding {
               f.field(GRANTS, Terms::grants),
               f.list(TEXT, Terms::networks),
               f.number(Terms::idsPerSecond)));
+
+  private static final Codec<KeyChange> KEY_CHANGE =
+      inline(f ->
+          new KeyChange(
+              f.nullable(TEXT, KeyChange::description),
+              f.nullable(GRANTS, KeyChange::grants),
+              f.nullable(TEXT.list(), KeyChange::networks),
+              f.nullable(Codec.NUMBER, KeyChange::idsPerSecond),
+              f.nullable(Codec.NUMBER, KeyChange::lifeMillis)));
 
   private static final Codec<Secrets> SECRETS =
       inline(f ->
@@ -171,6 +183,14 @@ final class AccessEncoding {
         f ->
             new ConfirmSecret(
                 f.field(KEY_ID, ConfirmSecret::id), f.field(SECRET, ConfirmSecret::secret)));
+    union.add(
+        "update_key",
+        UpdateKey.class,
+        f ->
+            new UpdateKey(
+                f.field(KEY_ID, UpdateKey::id),
+                f.field(KEY_CHANGE, UpdateKey::change),
+                f.field(CommandEncoding.PRECONDITION, UpdateKey::precondition)));
     union.add("revoke_key", RevokeKey.class, f -> new RevokeKey(f.field(KEY_ID, RevokeKey::id)));
     union.add(
         "access",
@@ -218,6 +238,12 @@ final class AccessEncoding {
   static void addOutcomes(Union<Outcome> union) {
     union.add(
         "key", ApiKeyStored.class, f -> new ApiKeyStored(f.field(KEY_RECORD, ApiKeyStored::key)));
+    union.add(
+        "key_updated",
+        ApiKeyUpdated.class,
+        f ->
+            new ApiKeyUpdated(
+                f.field(KEY_RECORD, ApiKeyUpdated::key), f.number(ApiKeyUpdated::followers)));
     union.add(
         "key_revoked",
         ApiKeyRevoked.class,

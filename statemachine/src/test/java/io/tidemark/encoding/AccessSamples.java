@@ -14,6 +14,7 @@ import io.tidemark.core.access.ApiKeyRecord;
 import io.tidemark.core.access.ApiKeyRecord.Lifetime;
 import io.tidemark.core.access.ApiKeyRecord.Secrets;
 import io.tidemark.core.access.ApiKeyRecord.Terms;
+import io.tidemark.core.access.KeyChange;
 import io.tidemark.core.access.RequiredClaims;
 import io.tidemark.core.access.SigningKeyRecord;
 import io.tidemark.core.access.TenantLimits;
@@ -70,6 +71,16 @@ final class AccessSamples {
           true);
 
   static final Command ROTATE_OWN_KEY = new AccessCommand.RotateKey(KEY, SECRET, 0, FORMER);
+
+  static final Command UPDATE_KEY =
+      new AccessCommand.UpdateKey(
+          KEY,
+          new KeyChange("the shop", GRANTS, List.of("10.1.0.0/16"), 50L, 86_400_000L),
+          new Precondition.AtGeneration(4_711));
+
+  static final Command KEEP_KEY =
+      new AccessCommand.UpdateKey(
+          KEY, new KeyChange(null, null, null, null, null), Precondition.none());
 
   static final Command CONFIRM_SECRET = new AccessCommand.ConfirmSecret(KEY, SECRET);
 
@@ -169,6 +180,7 @@ final class AccessSamples {
   static List<Outcome> outcomes() {
     return List.of(
         new AccessOutcome.ApiKeyStored(KEY_RECORD),
+        new AccessOutcome.ApiKeyUpdated(KEY_RECORD, 3),
         new AccessOutcome.ApiKeyRevoked(KEY),
         new AccessOutcome.AccessSet(ACCESS_RECORD),
         new AccessOutcome.ApiKeyUseNoted(),

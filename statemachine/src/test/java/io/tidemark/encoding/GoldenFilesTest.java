@@ -120,6 +120,7 @@ final class GoldenFilesTest {
     CompensationSamples.commands().forEach(command -> commands.add(command.getClass()));
     TenantSamples.COMMANDS.forEach(command -> commands.add(command.getClass()));
     commands.add(AccessSamples.CONFIRM_SECRET.getClass());
+    commands.add(AccessSamples.UPDATE_KEY.getClass());
     CounterSamples.COMMANDS.values().forEach(command -> commands.add(command.getClass()));
     SeriesSamples.COMMANDS.values().forEach(command -> commands.add(command.getClass()));
     commands.add(LimitSamples.COMMAND.getClass());
@@ -356,6 +357,8 @@ final class GoldenFilesTest {
       goldens.add(entry("entry-access-conditional-" + nameOf(command), 14, command));
     }
     goldens.add(entry("entry-access-rotate-own-key", 14, AccessSamples.ROTATE_OWN_KEY));
+    goldens.add(entry("entry-access-updatekey", 14, AccessSamples.UPDATE_KEY));
+    goldens.add(entry("entry-access-updatekey-unchanged", 14, AccessSamples.KEEP_KEY));
     goldens.add(entry("entry-access-confirmsecret", 14, AccessSamples.CONFIRM_SECRET));
     goldens.add(
         cbor(

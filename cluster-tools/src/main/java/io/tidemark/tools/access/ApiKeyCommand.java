@@ -5,7 +5,7 @@ import picocli.CommandLine.Command;
 /** Groups the API key commands. */
 @Command(
     name = "key",
-    description = "Create, rotate and revoke API keys.",
+    description = "Create, change, rotate and revoke API keys.",
     synopsisSubcommandLabel = "COMMAND",
     footer = {"", "Example:", "  tidemark key create --role issuer --namespace 'orders*'"},
     subcommands = {
@@ -13,6 +13,7 @@ import picocli.CommandLine.Command;
       ApiKeyListCommand.class,
       ApiKeyGetCommand.class,
       ApiKeyNamesCommand.class,
+      ApiKeyUpdateCommand.class,
       ApiKeyRotateCommand.class,
       ApiKeyRevokeCommand.class
     })

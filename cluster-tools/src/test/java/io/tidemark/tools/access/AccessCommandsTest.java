@@ -31,6 +31,30 @@ final class AccessCommandsTest {
   }
 
   @Test
+  void updateKeepsTheOmittedHalfOfTheGrantsAndRemovesLimits() {
+    String stored = "{\"id\":\"k\",\"grants\":[{\"role\":\"issuer\",\"namespaces\":[\"a\"]}]}";
+    try (FakeNode node = FakeNode.answering(200, stored)) {
+      for (String options :
+          List.of(
+              "--role=reader",
+              "--namespace=a,b",
+              "--ids-per-second=none --network=none --expires-in=none")) {
+        CommandRun updated =
+            run("key update k %s --endpoints %s".formatted(options, node.url()).split(" ", -1));
+        assertEquals(0, updated.exit(), updated.err());
+      }
+      assertEquals(
+          """
+          PATCH /v1/keys/k {"grants":[{"role":"reader","namespaces":["a"]}]}
+          PATCH /v1/keys/k {"grants":[{"role":"issuer","namespaces":["a","b"]}]}
+          PATCH /v1/keys/k {"networks":null,"expires_in":null,"limits":{"ids_per_second":null}}\
+          """,
+          String.join("\n", request(node, 1), request(node, 3), request(node, 4)));
+      assertEquals(2, run("key", "update", "k", "--endpoints", node.url()).exit());
+    }
+  }
+
+  @Test
   void createSendsTheGrantsAndPrintsTheSecret() {
     try (FakeNode node = FakeNode.answering(201, CREATED)) {
       CommandRun created =

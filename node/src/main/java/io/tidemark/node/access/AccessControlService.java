@@ -14,6 +14,7 @@ import io.tidemark.core.access.AccessOutcome;
 import io.tidemark.core.access.AccessRecord;
 import io.tidemark.core.access.ApiKeyRecord;
 import io.tidemark.core.access.ClusterRoles;
+import io.tidemark.core.access.KeyChange;
 import io.tidemark.core.access.KeyOfTenant;
 import io.tidemark.core.command.Outcome.Rejected;
 import io.tidemark.core.state.View;
@@ -21,6 +22,7 @@ import io.tidemark.core.value.FeatureLevel;
 import io.tidemark.core.value.LogPosition;
 import io.tidemark.core.value.NamespaceName;
 import io.tidemark.core.value.NodeName;
+import io.tidemark.core.value.Precondition;
 import io.tidemark.core.value.TenantId;
 import io.tidemark.node.cluster.peer.MemberChange.Verdict;
 import io.tidemark.node.cluster.peer.Peers;
@@ -188,12 +190,7 @@ public final class AccessControlService {
     if (own == null || !own.isSame(stored.secretInUse())) {
       requireCurrentSecret(context.caller());
     }
-    if (hasExpired(stored)) {
-      throw ProblemException.refused(
-          Problem.Code.KEY_EXPIRED,
-          "key %s expired at %s, and a new secret would not extend it; create a new key"
-              .formatted(id, Instant.ofEpochMilli(stored.lifetime().endMillis())));
-    }
+    requireLive(stored, "a new secret would not extend it");
     Function<SecretHash, AccessCommand> command =
         hash -> new AccessCommand.RotateKey(id, hash, overlap.toMillis(), own);
     if (idempotencyKey == null || context.dryRun()) {
@@ -202,6 +199,35 @@ public final class AccessControlService {
     List<String> parameters = List.of("rotate", id.value(), overlap.toString());
     return secrets.storeOnce(
         context, idempotencyKey, parameters, id, stored.secretInUse(), command);
+  }
+
+  /** Changes what a key allows. That applies to its tokens and both secrets of a rotation too. */
+  public Updated updateKey(
+      RequestContext context, AccessKeyId id, KeyChange change, Precondition precondition) {
+    requireCurrentSecret(context.caller());
+    ApiKeyRecord before = state.ungated().read(view -> key(view, context.tenant(), id));
+    requireLive(before, "its secret must not become valid again");
+    // A second proposal could undo a change that was made meanwhile.
+    var committed =
+        commands.untilProposed(
+            context,
+            new AccessCommand.UpdateKey(id, change, precondition),
+            AccessOutcome.ApiKeyUpdated.class);
+    ApiKeyRecord key = committed.outcome().key();
+    boolean widensFormerSecret =
+        key.acceptsFormerSecret(state.replicatedMillis())
+            && !before.terms().grants().cover(key.terms().grants());
+    return new Updated(
+        key, committed.outcome().followers(), widensFormerSecret, inForce(committed.position()));
+  }
+
+  private void requireLive(ApiKeyRecord key, String reason) {
+    if (hasExpired(key)) {
+      throw ProblemException.refused(
+          Problem.Code.KEY_EXPIRED,
+          "key %s expired at %s, and %s; create a new key"
+              .formatted(key.id(), Instant.ofEpochMilli(key.lifetime().endMillis()), reason));
+    }
   }
 
   /**
@@ -387,6 +413,15 @@ public final class AccessControlService {
    */
   public record Issued(
       ApiKeyText key, ApiKeyRecord record, Propagation inForce, boolean replayed) {}
+
+  /**
+   * A key that was changed.
+   *
+   * @param followers how many of its descendants have got a new rate with it
+   * @param widensFormerSecret whether a secret that was rotated out has gained permissions
+   */
+  public record Updated(
+      ApiKeyRecord record, long followers, boolean widensFormerSecret, Propagation inForce) {}
 
   /** A committed change. */
   public record Changed<T>(T value, Propagation inForce) {}

@@ -7,8 +7,10 @@ import io.tidemark.access.Principal;
 import io.tidemark.access.Role;
 import io.tidemark.core.access.AccessCommand;
 import io.tidemark.core.access.ApiKeyRecord;
+import io.tidemark.core.access.KeyChange;
 import io.tidemark.core.access.TenantRecord;
 import io.tidemark.core.value.FeatureLevel;
+import io.tidemark.core.value.Precondition;
 import io.tidemark.core.value.TenantId;
 import io.tidemark.node.access.AccessControlService.Issued;
 import io.tidemark.node.access.quota.DailyQuota;
@@ -25,7 +27,10 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Steps in which a restricted key creates and rotates others. No key has more than its maker. */
+/**
+ * Steps in which a restricted key creates, changes and rotates others. No key has more than its
+ * maker.
+ */
 final class DelegationSteps {
 
   private static final List<List<String>> NETWORKS =
@@ -48,6 +53,19 @@ final class DelegationSteps {
       return new Wanted(role, dice.pick(NETWORKS), dice.pick(0, 0, 5, 9), dice.pick(0, 0, 5, 90));
     }
 
+    ApiKeyRecord update(Client client, RequestContext context, AccessKeyId id, boolean onlyRate) {
+      KeyChange change =
+          onlyRate
+              ? new KeyChange(null, null, null, idsPerSecond, null)
+              : new KeyChange(
+                  null,
+                  new Grants(List.of(new Grant(role))),
+                  networks,
+                  idsPerSecond,
+                  minutes * 60_000);
+      return client.node().access.updateKey(context, id, change, Precondition.none()).record();
+    }
+
     Issued create(Client client, RequestContext context) {
       Grants grants = new Grants(List.of(new Grant(role)));
       Optional<Duration> life = Optional.of(Duration.ofMinutes(minutes)).filter(_ -> minutes > 0);
@@ -64,8 +82,11 @@ final class DelegationSteps {
   static Step delegate(Dice dice) {
     TenantId tenant = dice.tenant();
     Wanted first = Wanted.of(dice, dice.pick(Role.ADMIN, Role.ADMIN, Role.ROOT));
-    Wanted second = Wanted.of(dice, dice.pick(Role.ADMIN, Role.ISSUER, Role.ROOT));
+    Wanted second =
+        Wanted.of(
+            dice, dice.pick(Role.ADMIN, Role.ADMIN, Role.ISSUER, Role.ROOT, Role.CONFIG_WRITER));
     Wanted third = Wanted.of(dice, Role.ISSUER);
+    Wanted changed = Wanted.of(dice, dice.pick(Role.ADMIN, Role.ISSUER, Role.CONFIG_READER));
     int choice = dice.below(100);
     return client ->
         client
@@ -76,11 +97,40 @@ final class DelegationSteps {
                 rotateItself(issued, client, choice % 4 == 0 ? "once" : null);
               }
               sendAs(maker, client, "create key " + second, by -> second.create(client, by))
-                  .flatMap(child ->
-                      sendAs(child, client, "create key " + third, by -> third.create(client, by)))
-                  .ifPresent(grandchild -> requireNoMore(client, grandchild, maker));
-              rotateAs(maker, client, choice);
+                  .ifPresent(child -> {
+                    sendAs(child, client, "create key " + third, by -> third.create(client, by))
+                        .ifPresent(grandchild -> requireNoMore(client, grandchild, maker));
+                    update(client, maker, child, changed, choice % 3 == 0);
+                  });
+              rotateAs(current(client, maker), client, choice);
             });
+  }
+
+  /** The maker changes its key, and is then changed itself. Neither leaves that key with more. */
+  private static void update(
+      Client client, ApiKeyRecord maker, ApiKeyRecord child, Wanted wanted, boolean onlyRate) {
+    RequestContext byMaker =
+        client.context(maker.tenant(), Principal.of(maker.id()), maker.terms().grants());
+    client
+        .send(
+            maker.tenant(),
+            "with that key, change its key to " + wanted,
+            _ -> wanted.update(client, byMaker, child.id(), onlyRate))
+        .ifPresent(key -> requireNoMore(client, key, maker));
+    client
+        .send(
+            maker.tenant(),
+            "change the first key to " + wanted,
+            by -> wanted.update(client, by, maker.id(), onlyRate))
+        .ifPresent(key -> requireNoMore(client, current(client, child), key));
+  }
+
+  private static ApiKeyRecord current(Client client, ApiKeyRecord key) {
+    return client
+        .cluster()
+        .log()
+        .read(view -> Backups.rows(view, ApiKeyRecord.TABLE))
+        .getOrDefault(key.id(), key);
   }
 
   /** Rotates a key with its own secret, which must fail once the new one has been used. */

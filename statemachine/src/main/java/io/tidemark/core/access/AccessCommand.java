@@ -24,6 +24,7 @@ public sealed interface AccessCommand extends Command
         AccessCommand.RotateKey,
         AccessCommand.SetAccessMode,
         AccessCommand.TakeQuota,
+        AccessCommand.UpdateKey,
         TokenCommand {
 
   @Override
@@ -80,6 +81,16 @@ public sealed interface AccessCommand extends Command
       return presented == null
           ? AccessCommand.super.featureLevel()
           : FeatureLevel.CONFIRMED_SECRETS;
+    }
+  }
+
+  /** Changes what a key allows, and keeps its secrets. */
+  record UpdateKey(AccessKeyId id, KeyChange change, Precondition precondition)
+      implements AccessCommand {
+
+    @Override
+    public int featureLevel() {
+      return FeatureLevel.KEY_UPDATES;
     }
   }
 

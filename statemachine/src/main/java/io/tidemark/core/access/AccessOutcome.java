@@ -10,6 +10,7 @@ public sealed interface AccessOutcome extends Outcome
         AccessOutcome.QuotaTaken,
         AccessOutcome.ApiKeyRevoked,
         AccessOutcome.ApiKeyStored,
+        AccessOutcome.ApiKeyUpdated,
         AccessOutcome.ApiKeyUseNoted,
         AccessOutcome.TenantDeleted,
         AccessOutcome.TenantStored,
@@ -20,8 +21,15 @@ public sealed interface AccessOutcome extends Outcome
     return true;
   }
 
-  /** The key was created or updated. */
+  /** The key was created, or got a new secret. */
   record ApiKeyStored(ApiKeyRecord key) implements AccessOutcome {}
+
+  /**
+   * The key has the requested terms.
+   *
+   * @param followers how many of its descendants have got a new rate with it
+   */
+  record ApiKeyUpdated(ApiKeyRecord key, long followers) implements AccessOutcome {}
 
   /** The key was revoked. */
   record ApiKeyRevoked(AccessKeyId id) implements AccessOutcome {}

@@ -72,8 +72,12 @@ public final class AccessRules {
     if (misplaced != null) {
       return misplaced;
     }
-    if (!isWithinBounds(command)) {
-      return Rejected.of(RejectionReason.BAD_COMMAND, "a field of the key is out of bounds");
+    Terms wanted =
+        new Terms(
+            command.description(), command.grants(), command.networks(), command.idsPerSecond());
+    Rejected invalid = outOfBounds(wanted, command.lifeMillis());
+    if (invalid != null) {
+      return invalid;
     }
     Restrictions granted =
         own.restrictions().inheritedBy(command, transition.lifetimeStartMillis(envelope));
@@ -271,20 +275,23 @@ public final class AccessRules {
   }
 
   /** Returns the key if it belongs to the envelope's tenant, or null. */
-  private static @Nullable ApiKeyRecord ownKey(
-      Transition transition, Envelope envelope, AccessKeyId id) {
+  static @Nullable ApiKeyRecord ownKey(Transition transition, Envelope envelope, AccessKeyId id) {
     ApiKeyRecord stored = transition.view().table(ApiKeyRecord.TABLE).get(id);
     return stored == null || !stored.tenant().equals(envelope.tenant()) ? null : stored;
   }
 
-  private static boolean isWithinBounds(AccessCommand.CreateKey command) {
-    return command.description().length() <= ApiKeyRecord.DESCRIPTION_LENGTH_MAX
-        && command.networks().size() <= ApiKeyRecord.NETWORKS_MAX
-        && command.networks().stream()
-            .allMatch(network -> network.length() <= ApiKeyRecord.NETWORK_LENGTH_MAX)
-        && command.idsPerSecond() >= 0
-        && command.lifeMillis() >= 0
-        && command.lifeMillis() <= LIFE_MILLIS_MAX;
+  static @Nullable Rejected outOfBounds(Terms terms, long lifeMillis) {
+    boolean within =
+        terms.description().length() <= ApiKeyRecord.DESCRIPTION_LENGTH_MAX
+            && terms.networks().size() <= ApiKeyRecord.NETWORKS_MAX
+            && terms.networks().stream()
+                .allMatch(network -> network.length() <= ApiKeyRecord.NETWORK_LENGTH_MAX)
+            && terms.idsPerSecond() >= 0
+            && lifeMillis >= 0
+            && lifeMillis <= LIFE_MILLIS_MAX;
+    return within
+        ? null
+        : Rejected.of(RejectionReason.BAD_COMMAND, "a field of the key is out of bounds");
   }
 
   private static ApiKeyRecord rootKey(
@@ -360,7 +367,7 @@ public final class AccessRules {
   }
 
   /** Stores the access record. All commands change it through this method. */
-  private static AccessRecord put(Transition transition, AccessRecord access) {
+  static AccessRecord put(Transition transition, AccessRecord access) {
     AccessRecord changed = access.next();
     transition.put(AccessRecord.TABLE, OneRow.KEY, changed);
     return changed;
@@ -372,7 +379,7 @@ public final class AccessRules {
         .anyMatch(id -> rootOf(transition, id).lifetime().endMillis() == 0);
   }
 
-  private static ApiKeyRecord rootOf(Transition transition, AccessKeyId id) {
+  static ApiKeyRecord rootOf(Transition transition, AccessKeyId id) {
     ApiKeyRecord root = transition.view().table(ApiKeyRecord.TABLE).get(id);
     if (root == null) {
       throw new BrokenInvariantException("root key %s is missing".formatted(id));
@@ -380,7 +387,7 @@ public final class AccessRules {
     return root;
   }
 
-  private static Rejected unknown(AccessKeyId id) {
+  static Rejected unknown(AccessKeyId id) {
     return Rejected.of(RejectionReason.KEY_NOT_FOUND, "key %s does not exist".formatted(id));
   }
 

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * @param tenant the tenant that the grants apply to
  * @param usedMillis the time of last use, rounded down to the hour; 0 if never used
  * @param makersRates the {@link #rates} of the key that created this one. They are copied, so that
- *     revoking that key lifts no limit
+ *     revoking that key lifts no limit, and follow when it is changed
  * @param unconfirmed whether the key has rotated itself, and its new secret has not been used yet.
  *     The response may have been lost, so the previous secret doesn't expire meanwhile
  */
@@ -136,6 +136,11 @@ public record ApiKeyRecord(
     return secrets.current().isSame(offered) ? end : Math.min(end, formerEndMillis());
   }
 
+  /** Returns whether the secret from before the last rotation is still valid. */
+  public boolean acceptsFormerSecret(long millis) {
+    return secrets.former() != null && millis < formerEndMillis();
+  }
+
   private long formerEndMillis() {
     return unconfirmed ? Long.MAX_VALUE : secrets.formerEndMillis();
   }
@@ -156,6 +161,12 @@ public record ApiKeyRecord(
     ProposalId change = ProposalId.of(envelope);
     return new ApiKeyRecord(
         id, tenant, terms, both, lifetime, usedMillis, change, makersRates, byItself);
+  }
+
+  ApiKeyRecord with(Terms changed, long endMillis) {
+    Lifetime life = new Lifetime(lifetime.createdMillis(), lifetime.createdBy(), endMillis);
+    return new ApiKeyRecord(
+        id, tenant, changed, secrets, life, usedMillis, lastChange, makersRates, unconfirmed);
   }
 
   ApiKeyRecord confirmed() {

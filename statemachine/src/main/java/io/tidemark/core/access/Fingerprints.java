@@ -1,6 +1,7 @@
 package io.tidemark.core.access;
 
 import io.tidemark.access.Grant;
+import io.tidemark.access.Grants;
 import io.tidemark.access.NamePattern;
 import io.tidemark.core.command.Outcome.Rejected;
 import io.tidemark.core.command.RejectionReason;
@@ -11,7 +12,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Hashes of the settings of tenants and token issuers, which stand in for the generation of a
+ * Hashes of the settings of tenants, keys and token issuers, which stand in for the generation of a
  * {@link Precondition}.
  *
  * <ol>
@@ -41,6 +42,19 @@ public final class Fingerprints {
             Long.toString(limits.namespaces())));
   }
 
+  /** Leaves out the secrets, so a rotation fails no condition. */
+  public static long ofKey(ApiKeyRecord key) {
+    ApiKeyRecord.Terms terms = key.terms();
+    List<String> texts = new ArrayList<>();
+    add(texts, terms.description(), terms.networks());
+    add(
+        texts,
+        "limits",
+        List.of(Long.toString(terms.idsPerSecond()), Long.toString(key.lifetime().endMillis())));
+    add(texts, terms.grants());
+    return hash(texts);
+  }
+
   public static long of(@Nullable TokenIssuerRecord issuer) {
     if (issuer == null) {
       return ABSENT;
@@ -51,9 +65,7 @@ public final class Fingerprints {
     add(texts, "algorithms", trusted.algorithms());
     add(texts, "subjects", trusted.subjects());
     add(texts, trusted.keysFrom(), trusted.keysFrom().isEmpty() ? issuer.keys() : List.of());
-    for (Grant grant : trusted.grants().list()) {
-      add(texts, grant.role().word(), grant.namespaces().stream().map(NamePattern::text).toList());
-    }
+    add(texts, trusted.grants());
     trusted.claims().accepted().forEach((name, values) -> add(texts, "claim " + name, values));
     return hash(texts);
   }
@@ -79,6 +91,12 @@ public final class Fingerprints {
         current == ABSENT
             ? "%s does not exist".formatted(subject)
             : "%s exists, with the ETag \"%s\"".formatted(subject, current));
+  }
+
+  private static void add(List<String> texts, Grants grants) {
+    for (Grant grant : grants.list()) {
+      add(texts, grant.role().word(), grant.namespaces().stream().map(NamePattern::text).toList());
+    }
   }
 
   private static void add(List<String> texts, String name, List<String> values) {

@@ -52,17 +52,30 @@ public record Restrictions(List<String> networks, long idsPerSecond, long endMil
             RejectionReason.NOT_ALLOWED, "your key %s, and %s".formatted(exceeded, handout.advice));
   }
 
+  boolean networksAreWithin(Restrictions others) {
+    return others.networks.isEmpty()
+        || (!networks.isEmpty() && networks.stream().allMatch(others::contains));
+  }
+
+  boolean endsWithin(Restrictions others) {
+    return !exceeds(endMillis, others.endMillis);
+  }
+
+  /** Returns whether the holder of these restrictions may hand out the others. */
+  boolean cover(Restrictions others) {
+    return exceededBy(others) == null;
+  }
+
   private @Nullable String exceededBy(Restrictions others) {
-    if (exceeds(others.endMillis, endMillis)) {
+    if (!others.endsWithin(this)) {
       return "expires at " + Instant.ofEpochMilli(endMillis);
     }
     if (exceeds(others.idsPerSecond, idsPerSecond)) {
       return "is limited to %d IDs per second".formatted(idsPerSecond);
     }
-    boolean within =
-        networks.isEmpty()
-            || (!others.networks.isEmpty() && others.networks.stream().allMatch(this::contains));
-    return within ? null : "is valid only from " + String.join(", ", networks);
+    return others.networksAreWithin(this)
+        ? null
+        : "is valid only from " + String.join(", ", networks);
   }
 
   private boolean contains(String network) {
@@ -70,7 +83,7 @@ public record Restrictions(List<String> networks, long idsPerSecond, long endMil
   }
 
   /** Compares limits of which 0 is none. */
-  private static boolean exceeds(long wanted, long own) {
+  static boolean exceeds(long wanted, long own) {
     return own != 0 && (wanted == 0 || wanted > own);
   }
 
@@ -78,6 +91,7 @@ public record Restrictions(List<String> networks, long idsPerSecond, long endMil
   public enum Handout {
     NEW_KEY("can't create a key beyond that limit; leave the limit out to pass it on"),
     NEW_SECRET("can't rotate a key beyond that limit; use a key without it, or revoke that one"),
+    CHANGED_KEY("can't change a key that is or would be beyond that limit; use a key without it"),
     TOKEN_ISSUER("can't trust a token issuer, which has no such limit; use a root key without it"),
     OPEN_ACCESS("can't open the cluster to everybody; use a root key without that limit");
 

@@ -309,6 +309,9 @@ public final class FeatureLevel {
   /** Enables the roles {@code config-reader} and {@code config-writer}. */
   public static final int CONFIG_ROLES = 14;
 
+  /** Enables changing an API key without a new secret. */
+  public static final int KEY_UPDATES = 14;
+
   /**
    * The lowest level at which a node serves: that of the previous release. Only the core must know
    * the levels below it, to replay old logs.

@@ -9,6 +9,8 @@ import io.tidemark.core.access.ApiKeyRecord;
 import io.tidemark.core.access.ClusterRoles;
 import io.tidemark.http.api.HoldingNode;
 import io.tidemark.node.access.AccessControlService.Issued;
+import io.tidemark.node.access.AccessControlService.Propagation;
+import io.tidemark.node.access.AccessControlService.Updated;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -58,7 +60,7 @@ public record Key(
 
   /** Converts a key's metadata. */
   public static Key of(ApiKeyRecord stored, boolean expired) {
-    return of(stored, expired, null, List.of());
+    return of(stored, expired, null, null, List.of());
   }
 
   /** Converts a new or rotated key. This is the only response that contains the secret. */
@@ -68,21 +70,47 @@ public record Key(
 
   /** Also warns of the namespaces that the key names, but that don't exist. */
   public static Key withSecret(Issued issued, List<String> missingNamespaces) {
-    return of(issued.record(), /* expired= */ false, issued, missingNamespaces);
+    return of(
+        issued.record(),
+        /* expired= */ false,
+        issued.key().reveal(),
+        issued.inForce(),
+        missing(missingNamespaces));
+  }
+
+  /** Converts a changed key, and warns of what else the change has reached. */
+  public static Key of(Updated updated, List<String> missingNamespaces) {
+    List<String> warnings = new ArrayList<>(missing(missingNamespaces));
+    if (updated.followers() > 0) {
+      warnings.add(
+          "the new rate also applies to the keys that descend from this one, %d in all"
+              .formatted(updated.followers()));
+    }
+    if (updated.widensFormerSecret()) {
+      warnings.add(
+          "the former secret is still valid, and has the new grants too; if it has leaked, rotate"
+              + " the key without an overlap");
+    }
+    return of(updated.record(), /* expired= */ false, null, updated.inForce(), warnings);
+  }
+
+  private static List<String> missing(List<String> namespaces) {
+    return namespaces.stream()
+        .map("namespace %s does not exist; create it, or check the spelling"::formatted)
+        .toList();
   }
 
   private static Key of(
       ApiKeyRecord stored,
       boolean expired,
-      @Nullable Issued issued,
-      List<String> missingNamespaces) {
+      @Nullable String secret,
+      @Nullable Propagation inForce,
+      List<String> ofChange) {
     List<String> warnings =
         new ArrayList<>(ClusterRoles.warnings(stored.tenant(), stored.terms().grants()));
-    for (String name : missingNamespaces) {
-      warnings.add("namespace %s does not exist; create it, or check the spelling".formatted(name));
-    }
+    warnings.addAll(ofChange);
     return new Key(
-        issued == null ? null : issued.key().reveal(),
+        secret,
         stored.id().value(),
         stored.tenant().value(),
         stored.terms().description(),
@@ -99,8 +127,8 @@ public record Key(
             : Conversions.time(stored.secrets().formerEndMillis()),
         stored.unconfirmed() ? true : null,
         warnings,
-        issued == null ? null : Conversions.inForceOn(issued.inForce()),
-        issued == null ? null : Conversions.stillHolding(issued.inForce()));
+        inForce == null ? null : Conversions.inForceOn(inForce),
+        inForce == null ? null : Conversions.stillHolding(inForce));
   }
 
   /** Returns the secret of a new or rotated key. */

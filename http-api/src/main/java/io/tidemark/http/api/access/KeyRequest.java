@@ -37,6 +37,10 @@ public record KeyRequest(
   @Override
   public void validate(FieldErrors errors) {
     GrantingRequest.super.validate(errors);
+    checkNetworks(errors, networks);
+  }
+
+  static void checkNetworks(FieldErrors errors, @Nullable List<String> networks) {
     if (networks != null && networks.stream().map(Network::parse).anyMatch(Optional::isEmpty)) {
       errors.addError(
           "networks",
@@ -46,6 +50,10 @@ public record KeyRequest(
 
   /** Returns the networks of a valid request in their canonical form. */
   public List<String> toNetworks() {
+    return canonical(networks);
+  }
+
+  static List<String> canonical(@Nullable List<String> networks) {
     return networks == null
         ? List.of()
         : networks.stream().map(text -> Network.parse(text).orElseThrow().toString()).toList();

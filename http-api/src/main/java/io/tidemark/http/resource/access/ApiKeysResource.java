@@ -1,5 +1,6 @@
 package io.tidemark.http.resource.access;
 
+import io.micronaut.http.HttpHeaders;
 import io.micronaut.http.HttpResponse;
 import io.micronaut.http.HttpStatus;
 import io.micronaut.http.MediaType;
@@ -8,32 +9,47 @@ import io.micronaut.http.annotation.Body;
 import io.micronaut.http.annotation.Controller;
 import io.micronaut.http.annotation.Delete;
 import io.micronaut.http.annotation.Get;
+import io.micronaut.http.annotation.Patch;
 import io.micronaut.http.annotation.PathVariable;
 import io.micronaut.http.annotation.Post;
 import io.micronaut.http.annotation.QueryValue;
 import io.micronaut.http.annotation.Status;
+import io.swagger.v3.oas.annotations.headers.Header;
+import io.swagger.v3.oas.annotations.media.Content;
+import io.swagger.v3.oas.annotations.media.Schema;
+import io.swagger.v3.oas.annotations.parameters.RequestBody;
+import io.swagger.v3.oas.annotations.responses.ApiResponse;
 import io.swagger.v3.oas.annotations.tags.Tag;
 import io.tidemark.access.AccessKeyId;
 import io.tidemark.access.Permission;
 import io.tidemark.core.access.ApiKeyRecord;
+import io.tidemark.core.access.Fingerprints;
+import io.tidemark.core.access.KeyChange;
+import io.tidemark.core.value.Precondition;
 import io.tidemark.http.annotation.Cost;
 import io.tidemark.http.annotation.Errors;
 import io.tidemark.http.annotation.Honours;
 import io.tidemark.http.annotation.Honours.Guard;
+import io.tidemark.http.annotation.Idempotent;
 import io.tidemark.http.annotation.Irreversible;
 import io.tidemark.http.annotation.MayReplay;
 import io.tidemark.http.annotation.RequiresPermission;
 import io.tidemark.http.api.access.Key;
 import io.tidemark.http.api.access.KeyPage;
 import io.tidemark.http.api.access.KeyRequest;
+import io.tidemark.http.api.access.KeyUpdateRequest;
 import io.tidemark.http.api.access.RevokedKey;
 import io.tidemark.http.api.access.RotateRequest;
 import io.tidemark.http.edge.Exchange;
 import io.tidemark.http.edge.IdempotencyKey;
+import io.tidemark.http.edge.Preconditions;
+import io.tidemark.http.edge.Requests;
+import io.tidemark.http.json.JsonFields;
 import io.tidemark.http.problem.HttpProblems;
 import io.tidemark.http.resource.Services;
 import io.tidemark.node.access.AccessControlService;
 import io.tidemark.node.access.AccessControlService.Issued;
+import io.tidemark.node.access.AccessControlService.Updated;
 import io.tidemark.node.service.Idempotency;
 import io.tidemark.node.service.request.DurationText;
 import io.tidemark.node.service.request.Problem.Code;
@@ -51,6 +67,7 @@ import org.jspecify.annotations.Nullable;
 final class ApiKeysResource {
 
   private static final int SEARCHED_KEYS_MAX = 10_000;
+  private static final String ETAG = "Identifies the settings, for `If-Match`";
 
   private final Services services;
 
@@ -124,8 +141,60 @@ final class ApiKeysResource {
   @Cost(Cost.Size.SMALL)
   @RequiresPermission(Permission.AUDIT)
   @Errors(Code.KEY_NOT_FOUND)
-  Key getKey(Exchange exchange, @PathVariable String id) {
-    return described(access().key(exchange.context(), id(id)));
+  @ApiResponse(
+      responseCode = "200",
+      headers = @Header(name = "ETag", description = ETAG, schema = @Schema(type = "string")))
+  HttpResponse<Key> getKey(Exchange exchange, @PathVariable String id) {
+    ApiKeyRecord key = access().key(exchange.context(), id(id));
+    return withEtag(described(key), key);
+  }
+
+  /**
+   * Change an API key's grants, limits or description. Its secret stays.
+   *
+   * @param dryRun whether to only check the request
+   */
+  @Patch("/{id}")
+  @Idempotent
+  @Cost(Cost.Size.SMALL)
+  @RequiresPermission(Permission.KEYS)
+  @Honours({Guard.IF_MATCH, Guard.IF_NONE_MATCH})
+  @RequestBody(content = @Content(schema = @Schema(implementation = KeyUpdateRequest.class)))
+  @ApiResponse(
+      responseCode = "200",
+      headers = @Header(name = "ETag", description = ETAG, schema = @Schema(type = "string")))
+  @Errors({
+    Code.KEY_NOT_FOUND,
+    Code.KEY_EXPIRED,
+    Code.LAST_ROOT_KEY,
+    Code.LIMIT_REACHED,
+    Code.PRECONDITION_FAILED,
+    Code.UNKNOWN_FEATURE
+  })
+  HttpResponse<Key> updateKey(
+      Exchange exchange,
+      @PathVariable String id,
+      @QueryValue(value = "dry_run", defaultValue = "false") boolean dryRun,
+      @Body byte[] body) {
+    AccessKeyId key = id(id);
+    JsonFields given = Requests.fields(body);
+    if (given.isNull("grants")) {
+      throw HttpProblems.invalid("grants", KeyUpdateRequest.NO_GRANTS);
+    }
+    KeyChange change = Requests.bind(Requests.fields(body), KeyUpdateRequest.class).toChange(given);
+    Precondition precondition =
+        Preconditions.of(exchange)
+            .narrow(() -> Fingerprints.ofKey(access().key(exchange.context(), key)));
+    Updated updated =
+        services.change(
+            exchange, dryRun, context -> access().updateKey(context, key, change, precondition));
+    Key response = Key.of(updated, access().missingNamespaces(updated.record()));
+    return dryRun ? HttpResponse.ok(response) : withEtag(response, updated.record());
+  }
+
+  private static HttpResponse<Key> withEtag(Key response, ApiKeyRecord key) {
+    return HttpResponse.ok(response)
+        .header(HttpHeaders.ETAG, Preconditions.tag(Fingerprints.ofKey(key)));
   }
 
   /**

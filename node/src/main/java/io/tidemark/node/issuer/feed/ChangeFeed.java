@@ -62,6 +62,8 @@ public final class ChangeFeed implements AppliedListener {
         case AccessOutcome.ApiKeyStored stored
             when !(command instanceof AccessCommand.ResetRootKey) ->
             new AccessChanges(Set.of(), Set.of(stored.key().id()));
+        case AccessOutcome.ApiKeyUpdated updated when updated.followers() == 0 ->
+            new AccessChanges(Set.of(), Set.of(updated.key().id()));
         case AccessOutcome.ApiKeyRevoked revoked ->
             new AccessChanges(Set.of(), Set.of(revoked.id()));
         case AccessOutcome.TenantStored stored ->
