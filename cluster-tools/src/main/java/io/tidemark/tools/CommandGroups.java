@@ -16,7 +16,15 @@ final class CommandGroups implements IHelpSectionRenderer {
           new Group("Run Tidemark", List.of("demo", "server", "issuer", "config", "kubernetes")),
           new Group(
               "IDs and namespaces",
-              List.of("generate", "decode", "search", "namespace", "series", "documents", "gaps")),
+              List.of(
+                  "generate",
+                  "decode",
+                  "search",
+                  "namespace",
+                  "definitions",
+                  "series",
+                  "documents",
+                  "gaps")),
           new Group("Transactions and leases", List.of("tx", "saga", "destination", "lease")),
           new Group(
               "Cluster operations",

@@ -20,6 +20,7 @@ import io.tidemark.tools.compensation.CompensationCommand;
 import io.tidemark.tools.compensation.DestinationCommand;
 import io.tidemark.tools.config.ConfigCommand;
 import io.tidemark.tools.debug.DebugCommand;
+import io.tidemark.tools.definitions.DefinitionsCommand;
 import io.tidemark.tools.demo.DemoCommand;
 import io.tidemark.tools.document.DocumentsCommand;
 import io.tidemark.tools.encryption.EncryptionCommand;
@@ -71,7 +72,7 @@ public final class Tidemark implements Runnable {
 
   /**
    * Runs one command and exits with its code: 0 ok, 1 failed, 2 usage, 3 unreachable, 4 not
-   * allowed, 5 unhealthy, 6 conflict, 7 outcome unknown.
+   * allowed, 5 unhealthy, 6 conflict, 7 outcome unknown, 8 different.
    */
   public static void main(String[] args) {
     if (args.length > 0 && TidemarkServer.COMMANDS.contains(args[0])) {
@@ -166,6 +167,7 @@ public final class Tidemark implements Runnable {
       case "kubernetes" -> new KubernetesCommand();
       case "encryption" -> new EncryptionCommand();
       case "namespace" -> new NamespaceCommand();
+      case "definitions" -> new DefinitionsCommand();
       case "series" -> new SeriesCommand();
       case "access" -> new AccessCommand();
       case "whoami" -> new WhoamiCommand();

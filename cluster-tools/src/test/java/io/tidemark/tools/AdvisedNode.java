@@ -63,6 +63,10 @@ final class AdvisedNode implements AutoCloseable {
     return "127.0.0.1:" + (ports + offset);
   }
 
+  String endpoint() {
+    return "http://" + address(0);
+  }
+
   void awaitServing() {
     Awaitility.await("the node serves").atMost(PATIENCE).until(() -> run("generate").exit() == 0);
   }
@@ -83,7 +87,7 @@ final class AdvisedNode implements AutoCloseable {
   /** Runs a command with the key in a file, if that exists. */
   CommandRun run(Path key, String line) {
     List<String> words = new ArrayList<>(ShellLine.words(line));
-    words.add("--endpoints=http://" + address(0));
+    words.add("--endpoints=" + endpoint());
     if (Files.exists(key)) {
       words.add("--api-key-file=" + key);
     }

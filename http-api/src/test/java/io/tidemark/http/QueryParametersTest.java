@@ -222,13 +222,14 @@ final class QueryParametersTest extends SharedServer {
     return name.matches(
         switch (group(operation)) {
           case "numbering" ->
-              "closed_through|overwrite|immediate_retention|spelling|deleted|ending|include_names"
+              "replace|planned_tenant|closed_through|overwrite|immediate_retention|spelling|deleted|ending|include_names"
                   + "|nothing_else_issued|if_absent";
           case "Events" -> "include_ids";
           case "Files" -> "overwrite";
           case "Cluster" -> "step_limit|time|pattern|skip_bound|second_spellings|by";
           case "Node" -> "slow";
-          case "Access" -> "claims|search|state|to|page_size|include_deleted";
+          case "Access" ->
+              "claims|search|state|to|page_size|include_deleted|replace|planned_tenant|planned_namespaces";
           default -> "";
         });
   }

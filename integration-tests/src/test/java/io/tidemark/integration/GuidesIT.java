@@ -57,10 +57,11 @@ final class GuidesIT {
 
   private static final Pattern DATE = Pattern.compile("\\d{4}-\\d\\d-\\d\\d");
 
-  /** The console's guide has no command to run. The others need more servers: see their ITs. */
+  /** The console's guide has no command to run. The others need more servers: see their tests. */
   private static final Set<String> LEFT_OUT =
       Set.of(
           "guides/console.md",
+          "guides/definitions.md",
           "guides/postgresql-sequences.md",
           "guides/redis.md",
           "guides/shipping-events.md");

@@ -9,7 +9,6 @@ import io.tidemark.core.compensation.DestinationRecord;
 import io.tidemark.core.document.IdempotentOutcome;
 import io.tidemark.core.limit.LimitOutcome;
 import io.tidemark.core.line.LineOutcome;
-import io.tidemark.core.namespace.KeySpelling;
 import io.tidemark.core.namespace.NamespaceOutcome;
 import io.tidemark.core.namespace.NamespaceRecord;
 import io.tidemark.core.namespace.SequenceRule;
@@ -21,6 +20,7 @@ import io.tidemark.core.value.Membership;
 import io.tidemark.core.value.NamespaceName;
 import io.tidemark.core.value.PeriodLabel;
 import io.tidemark.core.value.TenantId;
+import io.tidemark.node.namespace.RedisKeyService;
 import io.tidemark.node.namespace.mark.MovedMark;
 import java.util.List;
 import java.util.Locale;
@@ -81,7 +81,8 @@ final class ChangeLog {
   static Optional<String> text(Envelope envelope, Outcome outcome, List<FieldChange> changes) {
     return switch (outcome) {
       // Applications create Redis keys by the million.
-      case NamespaceOutcome.NamespacePut put when put.created() && isRedisKey(put.namespace()) ->
+      case NamespaceOutcome.NamespacePut put
+          when put.created() && RedisKeyService.isKey(put.namespace()) ->
           Optional.empty();
       case NamespaceOutcome.NamespacePut(NamespaceRecord namespace, boolean created)
           when !created ->
@@ -149,11 +150,6 @@ final class ChangeLog {
                     line.label().equals(PeriodLabel.NONE) ? "" : " in period " + line.label(),
                     raised.from(),
                     raised.to()));
-  }
-
-  private static boolean isRedisKey(NamespaceRecord namespace) {
-    return !namespace.pastUse().spelling().isEmpty()
-        || namespace.rule().description().startsWith(KeySpelling.DESCRIPTION_PREFIX);
   }
 
   private static String named(TenantId tenant, NamespaceName name) {

@@ -9,6 +9,7 @@ import io.tidemark.node.support.UnicodeText;
 import io.tidemark.server.command.ExitCode;
 import io.tidemark.tools.client.ApiCall;
 import io.tidemark.tools.client.ClientOptions;
+import io.tidemark.tools.client.DryRunOption;
 import io.tidemark.tools.client.Failure;
 import io.tidemark.tools.output.CommandOutput;
 import io.tidemark.tools.output.Fields;
@@ -46,6 +47,7 @@ import tools.jackson.databind.JsonNode;
 final class TokenTrustCommand implements Callable<Integer> {
   @Spec private CommandSpec spec;
   @Mixin private ClientOptions client;
+  @Mixin private DryRunOption dryRun;
 
   @Parameters(paramLabel = "NAME", description = "A name for the issuer in this cluster.")
   private String name = "";
@@ -151,8 +153,10 @@ final class TokenTrustCommand implements Callable<Integer> {
             GrantOptions.grants(roles, namespaces),
             keys.uri,
             jwks);
-    return Fields.print(
-        spec, client, client.call(ApiCall.mutation("PUT", TokenIssuerPath.of(name), body)));
+    return Fields.printWithWarnings(
+        spec,
+        client,
+        client.call(ApiCall.mutation("PUT", dryRun.addTo(TokenIssuerPath.of(name)), body)));
   }
 
   private @Nullable List<String> subjectsField() {

@@ -8,10 +8,15 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 import org.snakeyaml.engine.v2.api.Dump;
 import org.snakeyaml.engine.v2.api.DumpSettings;
 import org.snakeyaml.engine.v2.common.FlowStyle;
+import org.snakeyaml.engine.v2.common.ScalarStyle;
+import org.snakeyaml.engine.v2.nodes.Tag;
+import org.snakeyaml.engine.v2.representer.StandardRepresenter;
 import org.snakeyaml.engine.v2.schema.CoreSchema;
+import tools.jackson.core.json.JsonWriteFeature;
 
 /** Writes definitions as the file that {@link DefinitionsFile} reads. */
 final class Export {
@@ -35,12 +40,31 @@ final class Export {
             .setSplitLines(false)
             .setDereferenceAliases(true)
             .build();
-    return new Dump(settings).dumpToString(document(definitions));
+    return new Dump(settings, new Quoting(settings)).dumpToString(document(definitions));
+  }
+
+  /** Escapes line breaks and control characters, some of which other styles would lose. */
+  private static final class Quoting extends StandardRepresenter {
+    private static final Pattern INVISIBLE = Pattern.compile("[\\p{C}\\p{Zl}\\p{Zp}]");
+
+    Quoting(DumpSettings settings) {
+      super(settings);
+      representers.put(
+          String.class,
+          text ->
+              representScalar(
+                  Tag.STR,
+                  (String) text,
+                  INVISIBLE.matcher((String) text).find()
+                      ? ScalarStyle.DOUBLE_QUOTED
+                      : ScalarStyle.PLAIN));
+    }
   }
 
   static String json(List<Definition> definitions) {
     return ApiJson.MAPPER
         .writerWithDefaultPrettyPrinter()
+        .with(JsonWriteFeature.ESCAPE_NON_ASCII)
         .writeValueAsString(document(definitions));
   }
 

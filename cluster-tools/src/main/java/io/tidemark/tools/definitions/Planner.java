@@ -166,7 +166,8 @@ final class Planner {
     } else {
       List<String> lines = new ArrayList<>(failed.lines());
       lines.set(0, "nothing was changed: %s: %s".formatted(entry.subject(), lines.getFirst()));
-      failure = new Failure(failed.exitCode(), lines);
+      boolean inDoubt = failed.exitCode() == ExitCode.OUTCOME_UNKNOWN; // A dry run never is.
+      failure = new Failure(inDoubt ? ExitCode.FAILED : failed.exitCode(), lines);
     }
     return Optional.empty();
   }

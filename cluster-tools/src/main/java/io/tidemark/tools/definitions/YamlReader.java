@@ -40,6 +40,10 @@ final class YamlReader {
   private static final Pattern JSON_NUMBER =
       Pattern.compile("-?(0|[1-9][0-9]{0,30})(\\.[0-9]{1,30})?");
 
+  /** The library refuses tabs between tokens, where JSON has them. */
+  private static final Pattern JSON_TABS =
+      Pattern.compile("(?m)^[ \t]+|(?<=\":)\t+|(?<![ \t])[ \t]++$");
+
   private static final Set<Tag> TAGS =
       Set.of(Tag.STR, Tag.INT, Tag.FLOAT, Tag.BOOL, Tag.NULL, Tag.MAP, Tag.SEQ, Tag.ENV_TAG);
 
@@ -67,7 +71,8 @@ final class YamlReader {
 
   /** Returns the only document of a text; null as a scalar if there is none. */
   static YamlValue read(String text) throws MalformedException {
-    List<Node> documents = compose(text);
+    boolean isJson = text.stripLeading().startsWith("{");
+    List<Node> documents = compose(isJson ? JSON_TABS.matcher(text).replaceAll(" ") : text);
     if (documents.size() > 1) {
       throw new MalformedException(
           line(documents.get(1)), "a second document begins here; join it with the first");

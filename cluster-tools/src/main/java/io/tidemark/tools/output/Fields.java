@@ -6,6 +6,7 @@ import io.tidemark.tools.client.ApiResult;
 import io.tidemark.tools.client.ClientOptions;
 import java.io.PrintWriter;
 import java.util.List;
+import java.util.stream.Stream;
 import picocli.CommandLine.Model.CommandSpec;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
@@ -25,16 +26,18 @@ public final class Fields {
   }
 
   /**
-   * Like {@link #print}, and repeats the response's warnings on standard error, where they are
-   * visible even if a script discards the output.
+   * Like {@link #print}, and repeats the response's warnings, and what its plan marks, on standard
+   * error, where they are visible even if a script discards the output.
    */
   public static int printWithWarnings(CommandSpec spec, ClientOptions client, ApiResult result) {
     int exitCode = print(spec, client, result);
     if (result instanceof ApiResult.Response response && response.succeeded()) {
       PrintWriter err = spec.commandLine().getErr();
-      for (JsonNode warning : json(response).path("warnings")) {
-        err.println("warning: " + warning.asString());
-      }
+      JsonNode body = json(response);
+      Stream.of("/warnings", "/plan/irreversible", "/plan/removed_safeguards")
+          .flatMap(list -> body.at(list).valueStream())
+          .distinct()
+          .forEach(warning -> err.println("warning: " + warning.asString()));
       err.flush();
     }
     return exitCode;
@@ -43,6 +46,7 @@ public final class Fields {
   private static List<List<String>> rows(ApiResult.Response response) {
     return json(response)
         .propertyStream()
+        .filter(field -> !field.getKey().equals("plan")) // It repeats the other fields.
         .map(field -> List.of(field.getKey(), text(field.getValue())))
         .toList();
   }

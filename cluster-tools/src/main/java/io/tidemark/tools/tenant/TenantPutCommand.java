@@ -4,6 +4,7 @@ import io.tidemark.http.api.access.TenantQuotas;
 import io.tidemark.http.api.access.TenantRequest;
 import io.tidemark.tools.client.ApiCall;
 import io.tidemark.tools.client.ClientOptions;
+import io.tidemark.tools.client.DryRunOption;
 import io.tidemark.tools.output.Fields;
 import java.util.ArrayList;
 import java.util.List;
@@ -28,6 +29,7 @@ import tools.jackson.databind.node.ObjectNode;
 final class TenantPutCommand implements Callable<Integer> {
   @Spec private CommandSpec spec;
   @Mixin private ClientOptions client;
+  @Mixin private DryRunOption dryRun;
 
   @Parameters(paramLabel = "NAME", description = "The tenant.")
   private String name = "";
@@ -60,8 +62,8 @@ final class TenantPutCommand implements Callable<Integer> {
             parse("namespaces", namespaces, removed));
     ObjectNode body = ApiCall.fields(new TenantRequest(quotas));
     removed.forEach(body.withObjectProperty("limits")::putNull);
-    ApiCall call = ApiCall.rawMutation("PUT", TenantPath.of(name), body.toString());
-    return Fields.print(spec, client, client.call(call));
+    ApiCall call = ApiCall.rawMutation("PUT", dryRun.addTo(TenantPath.of(name)), body.toString());
+    return Fields.printWithWarnings(spec, client, client.call(call));
   }
 
   /** Returns a limit's number, if it has one. Adds an unlimited one to {@code removed}. */

@@ -67,7 +67,7 @@ public final class Exchange extends HttpRequestWrapper<Object> {
   }
 
   /** Returns a copy with the authenticated caller. */
-  Exchange withContext(RequestContext authenticated) {
+  public Exchange withContext(RequestContext authenticated) {
     return new Exchange(request(), authenticated, traceparent, startNanos);
   }
 

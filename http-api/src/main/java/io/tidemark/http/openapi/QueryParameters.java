@@ -230,7 +230,9 @@ public final class QueryParameters implements QueryCheck {
                 "ending",
                 "if_absent",
                 "include_names",
-                "nothing_else_issued"),
+                "nothing_else_issued",
+                "replace",
+                "planned_tenant"),
             "Events",
             Set.of("include_ids"),
             "Files",
@@ -240,7 +242,16 @@ public final class QueryParameters implements QueryCheck {
             "Node",
             Set.of("slow"),
             "Access",
-            Set.of("claims", "search", "state", "to", "page_size", "include_deleted"));
+            Set.of(
+                "claims",
+                "search",
+                "state",
+                "to",
+                "page_size",
+                "include_deleted",
+                "replace",
+                "planned_tenant",
+                "planned_namespaces"));
 
     static final Map<String, Rules> RULES = build();
 

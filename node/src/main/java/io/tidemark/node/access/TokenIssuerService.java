@@ -17,6 +17,7 @@ import io.tidemark.node.access.AccessControlService.Changed;
 import io.tidemark.node.access.AccessControlService.Propagation;
 import io.tidemark.node.access.jwt.PublicKeySelection;
 import io.tidemark.node.access.jwt.PublishedKeys;
+import io.tidemark.node.log.Assumption;
 import io.tidemark.node.log.ClientCommands;
 import io.tidemark.node.log.ClusterState;
 import io.tidemark.node.service.request.Problem;
@@ -29,6 +30,9 @@ import java.util.function.Function;
 
 /** Manages the external issuers whose tokens are accepted in addition to the cluster's own. */
 public final class TokenIssuerService {
+
+  /** Stands in for the keys that a dry run doesn't have. */
+  private static final List<String> UNFETCHED = List.of("{}");
 
   private final ClientCommands commands;
   private final TokenState tokens;
@@ -52,6 +56,21 @@ public final class TokenIssuerService {
     this.state = state;
     this.inForce = inForce;
     this.fetch = fetch;
+  }
+
+  /** Returns a service for dry runs that take other commands as made. */
+  public TokenIssuerService assuming(List<Assumption> assumptions) {
+    ClusterState assumed = commands.assume(state, assumptions);
+    return new TokenIssuerService(commands.tryingOn(assumed), tokens, assumed, inForce, fetch);
+  }
+
+  /** Returns the assumption that a token issuer is trusted in the context's tenant. */
+  public static Assumption assumed(
+      RequestContext context, TokenIssuerName name, TokenIssuer trusted) {
+    return new Assumption(
+        context,
+        new TokenCommand.PutTokenIssuer(
+            name, trusted, UNFETCHED, trusted.claims().isEmpty(), false, Precondition.none()));
   }
 
   /**
@@ -139,7 +158,7 @@ public final class TokenIssuerService {
         .map(stored -> PublicKeySelection.of(stored.keys()))
         .orElseGet(() ->
             new PublicKeySelection(
-                List.of("{}"),
+                UNFETCHED,
                 List.of("jwks_uri was not checked, because only a root key may fetch it")));
   }
 
@@ -171,6 +190,11 @@ public final class TokenIssuerService {
   /** Returns the fingerprint that a precondition on a token issuer is compared with. */
   public long fingerprint(TokenIssuerName name) {
     return state.read(view -> Fingerprints.of(view.table(TokenIssuerRecord.TABLE).get(name)));
+  }
+
+  /** Returns the token issuer with this name. */
+  public Optional<TokenIssuerRecord> find(TokenIssuerName name) {
+    return state.read(view -> Optional.ofNullable(view.table(TokenIssuerRecord.TABLE).get(name)));
   }
 
   /** Returns all trusted issuers, ordered by name. */

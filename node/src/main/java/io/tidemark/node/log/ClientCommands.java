@@ -137,6 +137,29 @@ public final class ClientCommands {
     });
   }
 
+  /**
+   * Returns the state as it would be after some commands, for the dry run of a later one. Each read
+   * tries them again, and throws if one is refused.
+   */
+  public ClusterState assume(ClusterState state, List<Assumption> assumptions) {
+    requireReady();
+    List<Entry> entries =
+        assumptions.stream().map(each -> proposer.entryOf(each.command(), each.context())).toList();
+    return state.changedBy(view -> {
+      ScratchTables scratch = new ScratchTables(view);
+      entries.forEach(entry -> accepted(Trial.applyTo(scratch, entry)));
+      return scratch;
+    });
+  }
+
+  /** Returns an instance whose dry runs see an {@linkplain #assume assumed} state. */
+  public ClientCommands tryingOn(ClusterState assumed) {
+    return new ClientCommands(
+        proposer,
+        leaderTracker,
+        entry -> assumed.ungated().readLocal(view -> Trial.apply(view, entry)));
+  }
+
   private static Outcome accepted(List<Reply> replies) {
     Outcome outcome = replies.getFirst().outcome();
     if (outcome instanceof Outcome.Rejected rejected) {

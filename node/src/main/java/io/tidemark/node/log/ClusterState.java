@@ -13,6 +13,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.IntFunction;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 
 /**
  * How services read the replicated state. Thread-safe.
@@ -82,6 +83,18 @@ public final class ClusterState {
    */
   public ClusterState ungated() {
     return new ClusterState(applied, leaderTracker, quorumRead, _ -> {}, request);
+  }
+
+  /** Returns the state as a function changes it for each read. */
+  ClusterState changedBy(UnaryOperator<View> change) {
+    StateReader changed =
+        new StateReader() {
+          @Override
+          public <R> R read(Function<? super View, R> query) {
+            return applied.read(view -> query.apply(change.apply(view)));
+          }
+        };
+    return new ClusterState(changed, leaderTracker, quorumRead, awaitArchived, request);
   }
 
   /** Runs any number of ungated reads, and then waits at the gate once. */

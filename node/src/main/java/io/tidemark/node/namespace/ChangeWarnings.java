@@ -4,6 +4,7 @@ import io.tidemark.core.namespace.Closing;
 import io.tidemark.core.namespace.Form;
 import io.tidemark.core.namespace.FormerRetention;
 import io.tidemark.core.namespace.NamespaceRecord;
+import io.tidemark.core.namespace.NamespaceRules;
 import io.tidemark.core.namespace.SequenceRule;
 import io.tidemark.core.namespace.SnowflakeRule;
 import io.tidemark.core.namespace.TemplateChanges;
@@ -13,7 +14,9 @@ import io.tidemark.node.service.request.CommandTarget;
 import io.tidemark.node.service.request.DurationText;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -32,11 +35,88 @@ final class ChangeWarnings {
     return Stream.of(
             retention(view, before, after),
             reopening(before, after),
-            template(view, before, after),
+            finalTemplate(view, before, after).or(() -> lostTemplate(before, after)),
             late(before, after),
             workers(before, after))
         .flatMap(Optional::stream)
         .toList();
+  }
+
+  /** Returns what a person should confirm. Some of it is among the warnings too. */
+  static Consequences consequences(
+      View view, @Nullable NamespaceRecord before, NamespaceRecord after) {
+    if (before == null) {
+      return new Consequences(freezing(after).stream().toList(), List.of());
+    }
+    boolean shortens =
+        FormerRetention.isShorter(after.rule().retentionMillis(), before.rule().retentionMillis());
+    Stream<Optional<String>> irreversible =
+        Stream.of(
+            freezing(after).filter(_ -> !before.isFrozen()),
+            retention(view, before, after).filter(_ -> shortens),
+            finalTemplate(view, before, after),
+            late(before, after));
+    Stream<Optional<String>> removed =
+        Stream.concat(
+            Stream.of(revival(before)),
+            Stream.of(Safeguard.values()).map(each -> removal(each, before, after)));
+    return new Consequences(
+        irreversible.flatMap(Optional::stream).toList(),
+        removed.flatMap(Optional::stream).toList());
+  }
+
+  private static Optional<String> freezing(NamespaceRecord after) {
+    return after.isFrozen()
+        ? Optional.of(
+            "this name keeps the kind %s and the format of its IDs, even after a deletion"
+                .formatted(NamespaceRules.textOf(after.rule().kind())))
+        : Optional.empty();
+  }
+
+  private static Optional<String> revival(NamespaceRecord before) {
+    return before.deleted()
+        ? Optional.of(
+            "this namespace was deleted; it returns with its counters and documents, and issues IDs"
+                + " again")
+        : Optional.empty();
+  }
+
+  private static Optional<String> removal(
+      Safeguard safeguard, NamespaceRecord before, NamespaceRecord after) {
+    SequenceRule former =
+        Objects.requireNonNullElse(before.rule().sequence(), SequenceRule.DEFAULT);
+    SequenceRule next = Objects.requireNonNullElse(after.rule().sequence(), SequenceRule.DEFAULT);
+    Function<Function<SequenceRule, Object>, Optional<Object>> cleared =
+        field -> {
+          Object none = field.apply(SequenceRule.DEFAULT);
+          return Optional.of(field.apply(former))
+              .filter(value -> !value.equals(none) && field.apply(next).equals(none));
+        };
+    return switch (safeguard) {
+      case START ->
+          cleared
+              .apply(SequenceRule::start)
+              .map("start was %s, and now the numbers begin at 1"::formatted);
+      case MAX ->
+          cleared
+              .apply(SequenceRule::max)
+              .map("max was %s, and now the numbers go on above it"::formatted);
+      case MAX_LENGTH ->
+          cleared
+              .apply(rule -> rule.numbering().maxLength())
+              .map("max_length was %s, and now IDs can be longer"::formatted);
+      case ALLOWED_SERIES ->
+          cleared
+              .apply(rule -> rule.numbering().allowedSeries())
+              .map(_ -> "allowed_series was set, and now any series gets numbers");
+      case CHRONOLOGICAL ->
+          cleared
+              .apply(rule -> rule.numbering().chronological())
+              .map(_ ->
+                  "chronological was set, and now a document can be dated before the last one");
+      case WORKERS -> workers(before, after);
+      case CLOSED_THROUGH -> reopening(before, after);
+    };
   }
 
   private static Optional<String> retention(
@@ -69,19 +149,24 @@ final class ChangeWarnings {
         : Optional.empty();
   }
 
-  private static Optional<String> template(
+  private static Optional<String> finalTemplate(
       View view, NamespaceRecord before, NamespaceRecord after) {
-    if (after.templateVersion() <= before.templateVersion()) {
-      return Optional.empty();
-    }
-    String former = after.pastUse().formerTemplates().getLast();
-    if (!TemplateChanges.isSafe(after, before.rule(), view.cluster().featureLevel())) {
-      return Optional.of("this change of the template is final: it can't go back to " + former);
-    }
-    return after.sequenceAt(after.templateVersion()).template() == null
-        ? Optional.of(
+    return replacedTemplate(before, after)
+        .filter(_ -> !TemplateChanges.isSafe(after, before.rule(), view.cluster().featureLevel()))
+        .map(former -> "this change of the template is final: it can't go back to " + former);
+  }
+
+  private static Optional<String> lostTemplate(NamespaceRecord before, NamespaceRecord after) {
+    return replacedTemplate(before, after)
+        .filter(_ -> after.sequenceAt(after.templateVersion()).template() == null)
+        .map(former ->
             "template was %s, and new IDs are now plain numbers; if it was left out by mistake, set it again"
-                .formatted(former))
+                .formatted(former));
+  }
+
+  private static Optional<String> replacedTemplate(NamespaceRecord before, NamespaceRecord after) {
+    return after.templateVersion() > before.templateVersion()
+        ? Optional.of(after.pastUse().formerTemplates().getLast())
         : Optional.empty();
   }
 

@@ -18,6 +18,7 @@ import io.tidemark.node.cluster.peer.Peers;
 import io.tidemark.node.config.Limit;
 import io.tidemark.node.config.NodeLimits;
 import io.tidemark.node.issue.IssuingService;
+import io.tidemark.node.log.Assumption;
 import io.tidemark.node.log.ClientCommands;
 import io.tidemark.node.log.ClusterState;
 import io.tidemark.node.service.request.JobThread;
@@ -59,6 +60,13 @@ public final class NamespaceService {
     this.wall = wall;
     this.closings = new ClosingCheck(state, scans);
     this.changes = new ConditionalChanges(state.ungated());
+  }
+
+  /** Returns a service for dry runs that take another command as made. */
+  public NamespaceService assuming(Assumption assumption) {
+    ClusterState assumed = commands.assume(state, List.of(assumption));
+    return new NamespaceService(
+        commands.tryingOn(assumed), peers, assumed, closings.scans(), limits, wall);
   }
 
   /**
@@ -169,7 +177,11 @@ public final class NamespaceService {
     warnings.addAll(
         RuleWarnings.of(view, context.caller(), after.name(), after.rule(), wall.millis()));
     return new Effects(
-        Optional.ofNullable(before), PendingRetention.of(view, after), warnings, kept);
+        Optional.ofNullable(before),
+        PendingRetention.of(view, after),
+        warnings,
+        kept,
+        ChangeWarnings.consequences(view, before, after));
   }
 
   /**
@@ -279,7 +291,13 @@ public final class NamespaceService {
     public Change withWarning(String warning) {
       List<String> all = new ArrayList<>(warnings());
       all.add(warning);
-      var more = new Effects(effects.before(), effects.pendingRetention(), all, effects.kept());
+      var more =
+          new Effects(
+              effects.before(),
+              effects.pendingRetention(),
+              all,
+              effects.kept(),
+              effects.consequences());
       return new Change(namespace, created, inForceOn, stillHolding, heldUntilMillis, more);
     }
   }
@@ -295,8 +313,9 @@ public final class NamespaceService {
       Optional<NamespaceRecord> before,
       Optional<PendingRetention> pendingRetention,
       List<String> warnings,
-      List<String> kept) {
+      List<String> kept,
+      Consequences consequences) {
     static final Effects NONE =
-        new Effects(Optional.empty(), Optional.empty(), List.of(), List.of());
+        new Effects(Optional.empty(), Optional.empty(), List.of(), List.of(), Consequences.NONE);
   }
 }

@@ -108,6 +108,12 @@ public final class RedisKeyService {
             });
   }
 
+  /** Returns whether a Redis client created the namespace. */
+  public static boolean isKey(NamespaceRecord namespace) {
+    return !namespace.pastUse().spelling().isEmpty()
+        || namespace.rule().description().startsWith(KeySpelling.DESCRIPTION_PREFIX);
+  }
+
   /** Returns whether a sequence can serve as a Redis key. */
   public static boolean isPlain(SequenceRule rule) {
     return !rule.hasUnprintedSeries()

@@ -12,7 +12,10 @@ import io.tidemark.core.state.View;
 import io.tidemark.core.tenant.DailyUsage;
 import io.tidemark.core.tenant.TenantCommand;
 import io.tidemark.core.tenant.TenantOutcome;
+import io.tidemark.core.value.FeatureLevel;
+import io.tidemark.core.value.FieldFault;
 import io.tidemark.core.value.LogPosition;
+import io.tidemark.core.value.NamespaceKey;
 import io.tidemark.core.value.Precondition;
 import io.tidemark.core.value.TenantId;
 import io.tidemark.node.access.AccessControlService.Changed;
@@ -22,6 +25,7 @@ import io.tidemark.node.log.ClientCommands;
 import io.tidemark.node.log.ClusterState;
 import io.tidemark.node.log.TenantCheck;
 import io.tidemark.node.service.request.Caller;
+import io.tidemark.node.service.request.Problem;
 import io.tidemark.node.service.request.ProblemException;
 import io.tidemark.node.service.request.RequestContext;
 import java.util.ArrayList;
@@ -81,6 +85,37 @@ public final class TenantService {
         previous);
   }
 
+  /**
+   * Refuses a tenant whose limit leaves no room for more namespaces, as the last of them would be.
+   */
+  public void requireRoom(TenantChange change, long more) {
+    TenantId name = change.tenant().name();
+    long limit = change.tenant().limits().namespaces();
+    if (limit == 0 || more == 0) {
+      return;
+    }
+    long stored = change.created() ? 0 : state.readLocal(view -> countNamespaces(view, name));
+    if (stored + more > limit) {
+      String detail =
+          "allows %d namespaces, but the tenant would have %d, deleted ones included"
+              .formatted(limit, stored + more);
+      throw ProblemException.refused(
+          Problem.Code.LIMIT_REACHED,
+          "limits.namespaces " + detail,
+          List.of(new FieldFault("limits.namespaces", detail)));
+    }
+  }
+
+  /** Stops counting above the largest limit. */
+  private static long countNamespaces(View view, TenantId name) {
+    long[] count = new long[1];
+    view.table(NamespaceRecord.TABLE)
+        .scanKeys(
+            NamespaceKey.first(name),
+            key -> key.tenant().equals(name) && ++count[0] <= TenantLimits.NAMESPACES_MAX);
+    return count[0];
+  }
+
   /** Deletes an empty tenant. */
   public Changed<TenantId> deleteTenant(
       RequestContext context, TenantId name, Precondition precondition) {
@@ -115,6 +150,28 @@ public final class TenantService {
   /** Returns the tenant with this name. */
   public TenantStatus tenant(TenantId name, boolean includeDeleted) {
     return state.read(view -> require(view, name, includeDeleted));
+  }
+
+  /** Returns the tenant with this name, in any state. */
+  public Optional<TenantStatus> find(TenantId name) {
+    return state.read(view -> Optional.ofNullable(TenantStatus.find(view, name)));
+  }
+
+  /** Returns a page of what a file of definitions can hold. */
+  public DefinedObjects definedObjects(RequestContext context, Optional<String> pageToken) {
+    state.requireFeatureLevel(
+        FeatureLevel.ACCESS_PRECONDITIONS,
+        level ->
+            "definitions need feature level %d, and the cluster is at %d; upgrade all nodes first"
+                .formatted(FeatureLevel.ACCESS_PRECONDITIONS, level));
+    DefinedObjects page = state.during(context).read(view -> DefinedObjects.read(view, pageToken));
+    Caller caller = context.caller();
+    // Even while access is off, other tenants' namespaces need a credential.
+    if (!page.namespaces().stream()
+        .allMatch(each -> caller.maySee(each.tenant(), Permission.CONFIG_READ))) {
+      throw new ProblemException(AccessProblems.of(caller, Permission.CONFIG_READ, null));
+    }
+    return page;
   }
 
   /** Returns the fingerprint that a precondition on a tenant is compared with. */

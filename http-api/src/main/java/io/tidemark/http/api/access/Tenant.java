@@ -9,6 +9,7 @@ import io.tidemark.core.access.TenantLimits;
 import io.tidemark.core.access.TenantRecord;
 import io.tidemark.core.namespace.NamespaceRecord;
 import io.tidemark.http.api.HoldingNode;
+import io.tidemark.http.api.definition.ChangePlan;
 import io.tidemark.http.api.namespace.Namespace;
 import io.tidemark.http.json.ApiNames;
 import io.tidemark.http.json.LongAsString;
@@ -38,6 +39,8 @@ import org.jspecify.annotations.Nullable;
  * @param purgedRows how many rows its purge has erased so far
  * @param deletedNamespaces after an undelete, the rules of up to 1,000 of its deleted namespaces,
  *     by name. Put a rule again to get its documents and counters back
+ * @param dryRun present if the change was only checked
+ * @param plan present in the response to the dry run of a PUT
  */
 public record Tenant(
     String name,
@@ -51,18 +54,24 @@ public record Tenant(
     @Schema(oneOf = TenantState.class) @Nullable String state,
     @JsonInclude(NON_NULL) @Nullable Instant deletedAt,
     @JsonInclude(NON_NULL) @LongAsString @Nullable Long purgedRows,
-    @JsonInclude(NON_NULL) @Nullable Map<String, Object> deletedNamespaces) {
+    @JsonInclude(NON_NULL) @Nullable Map<String, Object> deletedNamespaces,
+    @JsonInclude(NON_NULL) @Nullable Boolean dryRun,
+    @JsonInclude(NON_NULL) @Nullable ChangePlan plan) {
 
   public static Tenant of(TenantStatus status) {
-    return of(status, null, List.of(), null);
+    return of(status, null, List.of(), null, null);
   }
 
   public static Tenant of(TenantChange change) {
-    return of(TenantStatus.of(change.tenant()), change, List.of(), null);
+    return of(TenantStatus.of(change.tenant()), change, List.of(), null, null);
   }
 
-  /** Converts the result of a PUT. */
-  public static Tenant of(TenantChange change, TenantLimits requested) {
+  /**
+   * Converts the result of a PUT.
+   *
+   * @param plan null unless it is a dry run
+   */
+  public static Tenant of(TenantChange change, TenantLimits requested, @Nullable ChangePlan plan) {
     TenantLimits stored = change.tenant().limits();
     List<String> kept = new ArrayList<>();
     if (stored.idsPerSecond() != requested.idsPerSecond()) {
@@ -74,20 +83,21 @@ public record Tenant(
     if (stored.namespaces() != requested.namespaces()) {
       kept.add("namespaces");
     }
-    return of(TenantStatus.of(change.tenant()), change, kept, null);
+    return of(TenantStatus.of(change.tenant()), change, kept, null, plan);
   }
 
   public static Tenant undeleted(TenantChange change, List<NamespaceRecord> tombstones) {
     Map<String, Object> rules = new LinkedHashMap<>();
     tombstones.forEach(deleted -> rules.put(deleted.name().value(), Namespace.ruleFields(deleted)));
-    return of(TenantStatus.of(change.tenant()), change, List.of(), rules);
+    return of(TenantStatus.of(change.tenant()), change, List.of(), rules, null);
   }
 
   private static Tenant of(
       TenantStatus status,
       @Nullable TenantChange change,
       List<String> kept,
-      @Nullable Map<String, Object> deletedNamespaces) {
+      @Nullable Map<String, Object> deletedNamespaces,
+      @Nullable ChangePlan plan) {
     TenantRecord stored = status.record();
     boolean purged = status.state() == TenantState.PURGING || status.state() == TenantState.PURGED;
     return new Tenant(
@@ -102,6 +112,8 @@ public record Tenant(
         ApiNames.of(status.state()),
         Conversions.time(status.deletedMillis()),
         purged ? status.purgedRows() : null,
-        deletedNamespaces);
+        deletedNamespaces,
+        plan == null ? null : true,
+        plan);
   }
 }

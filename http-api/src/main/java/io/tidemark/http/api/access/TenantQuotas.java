@@ -26,7 +26,7 @@ public record TenantQuotas(
         @Nullable Long namespaces)
     implements Validated {
 
-  static TenantQuotas of(TenantLimits limits) {
+  public static TenantQuotas of(TenantLimits limits) {
     return new TenantQuotas(
         Limits.toApi(limits.idsPerSecond()),
         Limits.toApi(limits.idsPerDay()),

@@ -9,6 +9,7 @@ import io.swagger.v3.oas.annotations.media.Schema;
 import io.tidemark.core.access.TokenIssuer;
 import io.tidemark.core.access.TokenIssuerRecord;
 import io.tidemark.http.api.HoldingNode;
+import io.tidemark.http.api.definition.ChangePlan;
 import io.tidemark.node.access.AccessControlService.Propagation;
 import io.tidemark.node.access.TokenIssuerService;
 import java.time.Instant;
@@ -37,6 +38,8 @@ import org.jspecify.annotations.Nullable;
  * @param kept the fields that a PUT omitted, and whose stored values stayed
  * @param inForceOn members and issuers that have applied the change
  * @param stillHolding members and issuers that may still use the previous state
+ * @param dryRun present if the change was only checked
+ * @param plan present in the response to a dry run
  */
 @Schema(name = "TokenIssuer")
 public record TokenIssuerResponse(
@@ -55,11 +58,18 @@ public record TokenIssuerResponse(
     @JsonInclude(NON_EMPTY) @Nullable List<String> warnings,
     @JsonInclude(NON_EMPTY) @Nullable List<String> kept,
     @JsonInclude(NON_NULL) @Nullable List<String> inForceOn,
-    @JsonInclude(NON_NULL) @Nullable List<HoldingNode> stillHolding) {
+    @JsonInclude(NON_NULL) @Nullable List<HoldingNode> stillHolding,
+    @JsonInclude(NON_NULL) @Nullable Boolean dryRun,
+    @JsonInclude(NON_NULL) @Nullable ChangePlan plan) {
 
-  /** Converts the node's result. The propagation is null for a read. */
+  /**
+   * Converts the node's result. The propagation is null for a read, and the plan unless it is a dry
+   * run.
+   */
   public static TokenIssuerResponse of(
-      TokenIssuerService.Entry entry, @Nullable Propagation propagation) {
+      TokenIssuerService.Entry entry,
+      @Nullable Propagation propagation,
+      @Nullable ChangePlan plan) {
     TokenIssuerRecord stored = entry.tokenIssuer();
     TokenIssuer trusted = stored.trusted();
     return new TokenIssuerResponse(
@@ -78,6 +88,8 @@ public record TokenIssuerResponse(
         entry.warnings(),
         entry.kept(),
         propagation == null ? null : Conversions.inForceOn(propagation),
-        propagation == null ? null : Conversions.stillHolding(propagation));
+        propagation == null ? null : Conversions.stillHolding(propagation),
+        plan == null ? null : true,
+        plan);
   }
 }

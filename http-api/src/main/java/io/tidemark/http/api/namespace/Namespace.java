@@ -16,6 +16,7 @@ import io.tidemark.core.namespace.SequenceRule;
 import io.tidemark.core.namespace.SeriesCounter;
 import io.tidemark.core.value.NodeName;
 import io.tidemark.http.api.HoldingNode;
+import io.tidemark.http.api.definition.ChangePlan;
 import io.tidemark.http.json.ApiJson;
 import io.tidemark.http.json.ApiNames;
 import io.tidemark.http.json.LongAsString;
@@ -34,7 +35,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
-import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
@@ -66,6 +66,7 @@ import tools.jackson.databind.node.ObjectNode;
  *     take the change back
  * @param kept the fields that a PUT omitted, and whose stored values stayed
  * @param dryRun present if the change was only checked
+ * @param plan present in the response to a dry run
  */
 @SuppressWarnings("NullableOptional") // In JSON, exhausted_at can be absent or null.
 public record Namespace(
@@ -93,7 +94,8 @@ public record Namespace(
     @JsonInclude(NON_NULL) @Nullable List<String> warnings,
     @JsonInclude(NON_NULL) @Nullable Map<String, Object> previous,
     @JsonInclude(NON_EMPTY) @Nullable List<String> kept,
-    @JsonInclude(NON_NULL) @Nullable Boolean dryRun) {
+    @JsonInclude(NON_NULL) @Nullable Boolean dryRun,
+    @JsonInclude(NON_NULL) @Nullable ChangePlan plan) {
 
   /** The fields that change with a rule, but are not part of it. */
   private static final List<String> STATUS_FIELDS =
@@ -208,7 +210,7 @@ public record Namespace(
    * Converts a stored namespace. PATCH merges into the result, so it has every field of the rule.
    */
   public static Namespace of(NamespaceRecord stored) {
-    return create(stored, null, null, null, Optional.empty(), null, false);
+    return create(stored, null, null, null, Optional.empty(), null, null);
   }
 
   /** Converts the result of a read. */
@@ -221,13 +223,17 @@ public record Namespace(
         listed.nearestEnd().map(NearestEnd::of).orElse(null),
         listed.pendingRetention(),
         null,
-        false);
+        null);
   }
 
-  /** Converts the result of a change. */
-  public static Namespace of(Change change, boolean dryRun) {
+  /**
+   * Converts the result of a change.
+   *
+   * @param plan null unless it is a dry run
+   */
+  public static Namespace of(Change change, @Nullable ChangePlan plan) {
     return create(
-        change.namespace(), null, null, null, change.effects().pendingRetention(), change, dryRun);
+        change.namespace(), null, null, null, change.effects().pendingRetention(), change, plan);
   }
 
   private static List<HoldingNode> holdingNodes(Change change) {
@@ -251,7 +257,8 @@ public record Namespace(
     return MergePatch.between(ApiJson.MAPPER.createObjectNode(), ruleOf(stored));
   }
 
-  private static JsonNode ruleOf(NamespaceRecord stored) {
+  /** Returns the name and every field of the rule, in the order of a response. */
+  public static ObjectNode ruleOf(NamespaceRecord stored) {
     ObjectNode fields = ApiJson.MAPPER.valueToTree(of(stored));
     return fields.remove(STATUS_FIELDS);
   }
@@ -276,7 +283,7 @@ public record Namespace(
       @Nullable NearestEnd nearestEnd,
       Optional<PendingRetention> pending,
       @Nullable Change change,
-      boolean dryRun) {
+      @Nullable ChangePlan plan) {
     NamespaceRule rule = stored.rule();
     SequenceRule sequence = rule.sequence();
     return new Namespace(
@@ -306,6 +313,7 @@ public record Namespace(
         change == null || change.warnings().isEmpty() ? null : change.warnings(),
         change == null ? null : previousValues(change),
         change == null ? null : change.effects().kept(),
-        dryRun ? true : null);
+        plan == null ? null : true,
+        plan);
   }
 }

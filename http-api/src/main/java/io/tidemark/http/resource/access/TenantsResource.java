@@ -39,13 +39,18 @@ import io.tidemark.http.api.access.Conversions;
 import io.tidemark.http.api.access.Tenant;
 import io.tidemark.http.api.access.TenantList;
 import io.tidemark.http.api.access.TenantRequest;
+import io.tidemark.http.api.definition.ChangePlan;
 import io.tidemark.http.edge.EmptyBody;
 import io.tidemark.http.edge.Exchange;
 import io.tidemark.http.edge.Preconditions;
 import io.tidemark.http.edge.Requests;
+import io.tidemark.http.json.JsonFields;
 import io.tidemark.http.resource.Services;
+import io.tidemark.http.resource.definition.ChangePlans;
+import io.tidemark.http.resource.definition.Planned;
 import io.tidemark.node.access.AccessControlService.Changed;
 import io.tidemark.node.service.request.Problem.Code;
+import io.tidemark.node.service.request.RequestContext;
 import io.tidemark.node.tenant.TenantQuery;
 import io.tidemark.node.tenant.TenantService;
 import io.tidemark.node.tenant.TenantService.TenantChange;
@@ -55,6 +60,7 @@ import jakarta.validation.constraints.Max;
 import jakarta.validation.constraints.Min;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -64,6 +70,9 @@ import org.jspecify.annotations.Nullable;
 final class TenantsResource {
 
   private static final String ETAG = "Identifies the settings, for `If-Match`";
+
+  private static final ReturnedBody RETURNED =
+      new ReturnedBody(Tenant.class, TenantRequest.class, "created_at");
 
   private final Services services;
 
@@ -123,32 +132,53 @@ final class TenantsResource {
         : response;
   }
 
-  /** Create a tenant or change its quotas. An omitted quota stays, and null removes it. */
+  /**
+   * Create a tenant or change its quotas. An omitted quota stays, and null removes it. The body may
+   * be the response to a GET, whose status is ignored.
+   *
+   * @param dryRun whether to return the response of the change, and change nothing
+   * @param replace whether the body is the whole definition, so that an omitted quota is removed
+   * @param plannedNamespaces for a dry run: how many new namespaces the quota must have room for
+   */
   @Put("/{tenant}")
   @Cost(Cost.Size.SMALL)
-  @RequiresPermission(Permission.CONFIG_WRITE)
+  @RequiresPermission(value = Permission.CONFIG_WRITE, dryRun = Permission.CONFIG_READ)
   @Honours({Guard.IF_MATCH, Guard.IF_NONE_MATCH})
   @ApiResponse(
       responseCode = "200",
       headers = @Header(name = "ETag", description = ETAG, schema = @Schema(type = "string")))
   @MayCreate
-  @Errors({Code.PRECONDITION_FAILED, Code.UNKNOWN_FEATURE})
+  @Errors({Code.LIMIT_REACHED, Code.PRECONDITION_FAILED, Code.UNKNOWN_FEATURE})
   @RequestBody(content = @Content(schema = @Schema(implementation = TenantRequest.class)))
   HttpResponse<Tenant> putTenant(
-      Exchange exchange, @PathVariable String tenant, @Body byte[] body) {
+      Exchange exchange,
+      @PathVariable String tenant,
+      @QueryValue(value = "dry_run", defaultValue = "false") boolean dryRun,
+      @QueryValue(defaultValue = "false") boolean replace,
+      @QueryValue(value = "planned_namespaces", defaultValue = "0") @Min(0) @Max(1_000_000)
+          int plannedNamespaces,
+      @Body byte[] body) {
     TenantId name = name(tenant); // An invalid name is reported before an invalid body.
-    TenantRequest request = Requests.bind(Requests.fields(body), TenantRequest.class);
-    TenantLimits limits = request.toLimits();
-    TenantChange change =
-        service()
-            .putTenant(
-                exchange.context(),
-                name,
-                limits,
-                TenantRequest.omitted(Requests.fields(body)),
-                precondition(exchange, name));
+    Planned.requireDryRun("planned_namespaces", plannedNamespaces > 0, dryRun);
+    JsonFields fields = Requests.fields(body);
+    if (!replace) {
+      RETURNED.takeStatus(fields, tenant);
+    }
+    TenantLimits limits = Requests.bind(fields, TenantRequest.class).toLimits();
+    TenantLimits.Kept kept =
+        replace ? TenantLimits.Kept.NONE : TenantRequest.omitted(Requests.fields(body));
+    Precondition precondition = precondition(exchange, name);
+    Optional<TenantStatus> stored = dryRun ? service().find(name) : Optional.empty();
+    RequestContext context = dryRun ? exchange.context().asDryRun() : exchange.context();
+    TenantChange change = service().putTenant(context, name, limits, kept, precondition);
     HttpStatus status = change.created() ? HttpStatus.CREATED : HttpStatus.OK;
-    return withEtag(HttpResponse.status(status).body(Tenant.of(change, limits)), change.tenant());
+    if (!dryRun) {
+      return withEtag(
+          HttpResponse.status(status).body(Tenant.of(change, limits, null)), change.tenant());
+    }
+    service().requireRoom(change, plannedNamespaces);
+    ChangePlan plan = ChangePlans.ofTenant(context.caller(), stored, change.tenant());
+    return HttpResponse.status(status).body(Tenant.of(change, limits, plan));
   }
 
   /**

@@ -24,6 +24,7 @@ import io.tidemark.access.Permission;
 import io.tidemark.core.namespace.KeySpelling;
 import io.tidemark.core.value.NamespaceName;
 import io.tidemark.core.value.Precondition;
+import io.tidemark.core.value.TenantId;
 import io.tidemark.http.annotation.Cost;
 import io.tidemark.http.annotation.Errors;
 import io.tidemark.http.annotation.Honours;
@@ -43,6 +44,9 @@ import io.tidemark.http.edge.Requests;
 import io.tidemark.http.json.JsonFields;
 import io.tidemark.http.problem.HttpProblems;
 import io.tidemark.http.resource.Services;
+import io.tidemark.http.resource.definition.ChangePlans;
+import io.tidemark.http.resource.definition.Planned;
+import io.tidemark.node.log.Assumption;
 import io.tidemark.node.namespace.Consistency;
 import io.tidemark.node.namespace.MergedRule;
 import io.tidemark.node.namespace.NamespaceReadService;
@@ -150,6 +154,10 @@ final class NamespacesResource {
    * @param immediateRetention whether a shorter retention takes effect at once, not after seven
    *     days
    * @param spelling the new Redis key that the namespace is for. Issuer nodes send this
+   * @param replace whether the body is the whole definition. Of the omitted fields, only {@code
+   *     closed_through} then stays. A status and {@code never_issued} are refused
+   * @param plannedTenant for a dry run, in place of {@code tenant}: a tenant that is assumed to
+   *     exist, and to have room for the namespace
    */
   @Put("/{name}")
   @Cost(Cost.Size.SMALL)
@@ -177,24 +185,44 @@ final class NamespacesResource {
       @QueryValue(value = "dry_run", defaultValue = "false") boolean dryRun,
       @QueryValue(value = "immediate_retention", defaultValue = "false") boolean immediateRetention,
       @QueryValue @Nullable String spelling,
+      @QueryValue(defaultValue = "false") boolean replace,
+      @QueryValue("planned_tenant") @Nullable String plannedTenant,
       @Body byte[] body) {
     NamespaceName namespace = Requests.namespace(name);
     if (spelling != null && KeySpelling.isValid(spelling)) {
       // The response tells whether the folded name exists, and how it is spelled.
       services.require(exchange, Permission.CREATE, new KeySpelling(spelling).folded());
     }
-    JsonFields fields = Requests.fields(body);
     var options =
         new NamespaceService.Options(
             dryRun,
             immediateRetention,
-            RuleParser.omitted(fields),
+            RuleParser.omitted(Requests.fields(body), replace),
             Objects.requireNonNullElse(spelling, ""));
+    TenantId planned = Planned.tenant(plannedTenant, dryRun).orElse(null);
+    if (planned == null) {
+      return put(exchange, changes(), namespace, options, replace, body);
+    }
+    Exchange inPlanned = exchange.withContext(Planned.in(exchange.context(), planned));
+    NamespaceService assuming =
+        namespaces().assuming(Assumption.ofTenant(exchange.context(), planned));
+    return put(
+        inPlanned, new NamespaceChanges(assuming, reads()), namespace, options, replace, body);
+  }
+
+  private HttpResponse<Namespace> put(
+      Exchange exchange,
+      NamespaceChanges changes,
+      NamespaceName namespace,
+      NamespaceService.Options options,
+      boolean replace,
+      byte[] body) {
+    JsonFields fields = Requests.fields(body);
     Grants grants = exchange.context().caller().grants();
     boolean onlyCounters =
-        grants.allow(Permission.CREATE, name)
-            && !grants.allow(Permission.MANAGE, name)
-            && !exchange.context().caller().mayConfigure(dryRun);
+        grants.allow(Permission.CREATE, namespace.value())
+            && !grants.allow(Permission.MANAGE, namespace.value())
+            && !exchange.context().caller().mayConfigure(options.dryRun());
     if (!fields.has("kind")) {
       if (onlyCounters) {
         services.require(exchange, Permission.MANAGE, namespace);
@@ -205,27 +233,33 @@ final class NamespacesResource {
             "body", "is empty; send a rule such as {\"kind\":\"sequence\"}, or {} for UUIDs");
       }
       return changed(
+          exchange,
           options,
-          changes()
-              .revise(
-                  exchange,
-                  namespace,
-                  options,
-                  stored -> NamespaceBody.withoutKind(namespace, stored, Requests.fields(body))));
+          changes.revise(
+              exchange,
+              namespace,
+              options,
+              stored -> NamespaceBody.withoutKind(namespace, stored, Requests.fields(body))));
     }
-    ReturnedRule returned = ReturnedRule.takeFrom(fields);
+    if (replace) {
+      fields.forbid(
+          "never_issued",
+          "is not part of a definition; after a restore, state it once for the namespace that needs"
+              + " it");
+    }
+    ReturnedRule returned = replace ? ReturnedRule.NONE : ReturnedRule.takeFrom(fields);
     NamespaceBody parsed = RuleParser.parse(namespace, fields);
-    Precondition precondition = changes().precondition(exchange, namespace);
+    Precondition precondition = changes.precondition(exchange, namespace);
     if (onlyCounters) {
       if (parsed.isPlainCounter(options.omitted())
-          && changes().onlyCreates(exchange, namespace, precondition)) {
+          && changes.onlyCreates(exchange, namespace, precondition)) {
         precondition = new Precondition.Absent();
       } else {
         services.require(exchange, Permission.MANAGE, namespace);
       }
     }
-    Change change = changes().put(exchange, namespace, parsed, precondition, options);
-    return changed(options, returned.withWarning(change));
+    Change change = changes.put(exchange, namespace, parsed, precondition, options);
+    return changed(exchange, options, returned.withWarning(change));
   }
 
   /**
@@ -265,6 +299,7 @@ final class NamespacesResource {
     var options = new NamespaceService.Options(dryRun, immediateRetention);
     NamespaceName namespace = Requests.namespace(name);
     return changed(
+        exchange,
         options,
         changes()
             .revise(
@@ -291,7 +326,7 @@ final class NamespacesResource {
     NamespaceName namespace = Requests.namespace(name);
     Precondition precondition = changes().precondition(exchange, namespace);
     Change change = namespaces().delete(exchange.context(), namespace, precondition);
-    Namespace deleted = Namespace.of(change, false);
+    Namespace deleted = Namespace.of(change, null);
     return new Deleted(
         name,
         true,
@@ -315,7 +350,7 @@ final class NamespacesResource {
   @Errors(Code.NAMESPACE_NOT_FOUND)
   HttpResponse<Namespace> undeleteNamespace(Exchange exchange, @PathVariable String name) {
     Change change = namespaces().undelete(exchange.context(), Requests.namespace(name));
-    return withEtag(HttpStatus.OK, Namespace.of(change, false));
+    return withEtag(HttpStatus.OK, Namespace.of(change, null));
   }
 
   /**
@@ -377,7 +412,7 @@ final class NamespacesResource {
     Optional<String> through = fields.text("closed_through");
     boolean alone = fields.isEmpty();
     through.ifPresent(day -> fields.addText("closed_through", day));
-    Set<Safeguard> omitted = RuleParser.omitted(fields);
+    Set<Safeguard> omitted = RuleParser.omitted(fields, false);
     NamespaceBody body = RuleParser.parse(name, fields);
     if (!alone) {
       MergedRule merged = previews().merged(exchange.context(), name, body.rule(), omitted);
@@ -411,13 +446,15 @@ final class NamespacesResource {
     return new NamespaceChanges(namespaces(), reads());
   }
 
-  private static HttpResponse<Namespace> changed(NamespaceService.Options options, Change change) {
+  private static HttpResponse<Namespace> changed(
+      Exchange exchange, NamespaceService.Options options, Change change) {
     HttpStatus status = change.created() ? HttpStatus.CREATED : HttpStatus.OK;
-    Namespace namespace = Namespace.of(change, options.dryRun());
     // The generation of a dry run doesn't exist, so it must not become a precondition.
     return options.dryRun()
-        ? HttpResponse.status(status).body(namespace)
-        : withEtag(status, namespace);
+        ? HttpResponse.status(status)
+            .body(
+                Namespace.of(change, ChangePlans.ofNamespace(exchange.context().caller(), change)))
+        : withEtag(status, Namespace.of(change, null));
   }
 
   private static HttpResponse<Namespace> withEtag(HttpStatus status, Namespace namespace) {

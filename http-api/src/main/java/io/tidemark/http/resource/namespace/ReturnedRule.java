@@ -20,6 +20,8 @@ import java.util.stream.Stream;
  */
 record ReturnedRule(OptionalLong highWaterMark) {
 
+  static final ReturnedRule NONE = new ReturnedRule(OptionalLong.empty());
+
   private static final List<String> RULE_FIELDS = fieldsOf(RuleRequest.class).toList();
 
   /** Ignoring {@code dry_run} would make a change that the caller only meant to try. */

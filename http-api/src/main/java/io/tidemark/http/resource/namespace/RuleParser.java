@@ -94,13 +94,15 @@ final class RuleParser {
   /**
    * Returns the safeguards that a rule leaves out. Null clears one, except that it never reopens
    * closed books. Call it before {@link #parse}.
+   *
+   * @param replace whether an omitted field counts as null
    */
-  static Set<Safeguard> omitted(JsonFields fields) {
+  static Set<Safeguard> omitted(JsonFields fields, boolean replace) {
     return Stream.of(Safeguard.values())
         .filter(each ->
             each == Safeguard.CLOSED_THROUGH
                 ? !fields.has(each.field())
-                : fields.omits(each.field()))
+                : !replace && fields.omits(each.field()))
         .collect(Collectors.toUnmodifiableSet());
   }
 

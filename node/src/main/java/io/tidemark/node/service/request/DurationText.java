@@ -58,6 +58,12 @@ public final class DurationText {
     return millis / UNIT_MILLIS[unit] + UNITS.substring(unit, unit + 1);
   }
 
+  /** As {@link #of}, but in years if {@link #parseWithYears} reads them as exactly this long. */
+  public static String withYears(long millis) {
+    String years = Math.round(millis / (365.25 * UNIT_MILLIS[0])) + "y";
+    return parseWithYears(years).equals(OptionalLong.of(millis)) ? years : of(millis);
+  }
+
   /** As {@link #of}, but spells out the unit: {@code 2 hours}. */
   public static String inWords(long millis) {
     int unit = largestUnit(millis);
