@@ -11,9 +11,9 @@ import { hasCode, RefusedError } from "./errors.js";
 import { Lease, type LeaseOptions } from "./lease.js";
 import { IdSource, type PrefetchOptions } from "./prefetch.js";
 import { SeriesCounters } from "./series.js";
+import type { Transaction } from "./transaction-snapshot.js";
 import {
   runBlock,
-  type Transaction,
   type TransactionBody,
   type TransactionOptions,
   Transactions,

@@ -1,5 +1,5 @@
 import type { ErrorCode } from "./codes.js";
-import type { Transaction } from "./transactions.js";
+import type { Transaction } from "./transaction-snapshot.js";
 
 export interface ErrorDetails {
   code: ErrorCode;

@@ -15,17 +15,20 @@ export type { Lease, LeaseOptions } from "./lease.js";
 export type { IdSource, PrefetchOptions } from "./prefetch.js";
 export type { NextOptions, SeriesCounters } from "./series.js";
 export { timeOf } from "./timestamps.js";
+export {
+  type ReservedIds,
+  type Transaction,
+  type TransactionAttempt,
+  type TransactionData,
+  transactionData,
+  type TransactionState,
+} from "./transaction-snapshot.js";
 export type {
   Compensation,
   OpenTransaction,
   Reservation,
-  ReservedIds,
-  Transaction,
-  TransactionAttempt,
   TransactionBody,
   TransactionOptions,
   Transactions,
-  TransactionState,
 } from "./transactions.js";
-export { type TransactionData, transactionData } from "./transactions.js";
 export { verifyWebhook, type WebhookHeaders, WebhookVerificationError } from "./webhook.js";

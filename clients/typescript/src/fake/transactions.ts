@@ -1,6 +1,6 @@
 import { isDeepStrictEqual } from "node:util";
 import type { Document } from "../documents.js";
-import type { TransactionData, TransactionState } from "../transactions.js";
+import type { TransactionData, TransactionState } from "../transaction-snapshot.js";
 import { type Body, type Item, Refusal, timestamp, ttlMs } from "./protocol.js";
 import type { FakeRegister } from "./register.js";
 
