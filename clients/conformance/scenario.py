@@ -2,9 +2,11 @@
 
 import base64
 import hmac
+import json
 import re
 import secrets
 import time
+import uuid
 from string import Template
 from typing import Any
 
@@ -14,11 +16,16 @@ from proxy import Action, Fault, Network
 
 EVENTUALLY_SECONDS_MAX = 30
 CLOCK_SLACK_MS = 60_000
+# What a scenario can need that no fake has. The fakes run all other scenarios.
+NEEDS = {"credentials", "network", "other processes", "rules", "webhooks"}
+WAY_OUT = ("tidemark demo --nodes 1", "docs/guides/testing.md")
 Json = dict[str, Any]
 
 
 def matches(actual: Any, expected: Any) -> bool:
     """Compares JSON values, but ignores the fields that `expected` doesn't name."""
+    if expected == "...":
+        return actual is not None
     if isinstance(expected, dict) and isinstance(actual, dict):
         return all(name in actual and matches(actual[name], expected[name]) for name in expected)
     if isinstance(expected, list) and isinstance(actual, list):
@@ -41,6 +48,12 @@ class OfflineScenario:
             "name": self._name,
             "receiver": "http://receiver.invalid/undo",
             "longest_name": "x" * 255,
+            "longest_namespace": self._name.ljust(63, "x"),
+            "longest_id": self._name.ljust(64, "x"),
+            "longest_body": "ü" * 1024,
+            "128_emoji": "\N{PACKAGE}" * 128,  # A node counts each as two characters.
+            "most_items": [{"namespace": self._name}] * 16,
+            "too_many_items": [{"namespace": self._name}] * 17,
             "most_names": [str(i) for i in range(1000)],
             "thousand_ones": ["1"] * 1000,
             "too_many_names": [str(i) for i in range(1001)],
@@ -112,6 +125,23 @@ class OfflineScenario:
         if save:
             self._variables[save] = response["ok"][save]
 
+    def each(self, changes: list[Json], send: Json, expect: Json) -> None:
+        """Calls the driver with each variation of a request, and expects the same response."""
+        for change in changes:
+            self._step({"send": send | change, "expect": expect})
+
+    def unsupported(self, feature: str, send: Json, expect: Json) -> None:
+        """A cluster responds as expected. A fake must name the feature, and point to a node."""
+        response = self._driver.send(send)
+        message = json.dumps(response.get("error"))
+        assert all(part in message for part in (f"support {feature}", *WAY_OUT)), response
+
+    def uuids(self, request: Json) -> None:
+        """Calls the driver for IDs, which must be increasing UUIDs of version 7."""
+        ids = self._driver.send(request)["ok"]
+        assert {uuid.UUID(each).version for each in ids} == {7}, ids
+        assert ids == sorted(set(ids)), f"these don't increase: {ids}"
+
     def new_ids(self, request: Json, count: int) -> None:
         """Calls the driver, which must return strings that no such step has seen."""
         response = self._driver.send(request)
@@ -156,13 +186,22 @@ class Scenario(OfflineScenario):
         self.http(f"PUT {path}-range", {"kind": "sequence"})
         for name, rule in self._expand(scenario.get("namespaces", {})).items():
             self.http(f"PUT /v1/namespaces/{name}", rule)
+        destination = f"/v1/destinations/{self._name}"
+        if "destination" in scenario:
+            allowed = self._expand({"url": "$receiver", **scenario["destination"]})
+            self.http(f"PUT {destination}", allowed)
         self.connect({})
         self.repeat([1, 1], scenario["steps"])
+        if "destination" in scenario:
+            self.http(f"DELETE {destination}")
         self.faults([])
         report = self._cluster.call("GET", f"{path}/gaps")
         check(report, {"unexplained": "0", "explained": report["cancelled"]})
         used = int(report["issued"]) + int(report["cancelled"])
         assert used == scenario.get("numbers", 0), f"{used} numbers were used"
+
+    def unsupported(self, feature: str, send: Json, expect: Json) -> None:
+        self.send(send, expect)
 
     def connect(self, settings: Json) -> None:
         """Replaces the client."""

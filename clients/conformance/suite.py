@@ -3,6 +3,7 @@
 import argparse
 import logging
 import random
+import re
 import signal
 import sys
 import tempfile
@@ -19,7 +20,7 @@ import yaml
 from cluster import TIDEMARK, Cluster
 from driver import COMMANDS, Driver
 from proxy import Network, create_certificates
-from scenario import Json, OfflineScenario, Scenario
+from scenario import NEEDS, Json, OfflineScenario, Scenario
 
 log = logging.getLogger(__name__)
 
@@ -50,11 +51,15 @@ def passes_online(data: Json, cluster: Cluster, driver: Driver, seed: int) -> bo
 
 
 def run_offline(scenarios: list[Json], drivers: list[Driver]) -> list[bool]:
-    return [
-        passes(scenario, OfflineScenario(driver), driver, f"{driver.name} (fake)")
-        for driver, scenario in product(drivers, scenarios)
-        if scenario.get("offline") and applies(scenario, driver)
-    ]
+    def run_fake(driver: Driver) -> list[bool]:
+        return [
+            passes(scenario, OfflineScenario(driver), driver, f"{driver.name} (fake)")
+            for scenario in scenarios
+            if "needs" not in scenario and applies(scenario, driver)
+        ]
+
+    with ThreadPool(len(drivers)) as pool:
+        return list(chain(*pool.map(run_fake, drivers)))
 
 
 def supported(scenarios: list[Json], level: int) -> Iterator[Json]:
@@ -91,7 +96,7 @@ def run(scenarios: list[Json], cluster: Cluster, drivers: list[Driver], seed: in
 def main() -> int:
     parser = argparse.ArgumentParser(prog="run", description=__doc__)
     parser.add_argument("drivers", nargs="*", default=list(COMMANDS), help=", ".join(COMMANDS))
-    parser.add_argument("--match", default="", help="only scenarios with this in their name")
+    parser.add_argument("--match", default="", help="a regular expression for the scenarios' names")
     parser.add_argument("--port", type=int, default=18580, help="the first of the nodes' six ports")
     parser.add_argument("--seed", type=int, default=random.randrange(2**32))
     target = parser.add_mutually_exclusive_group()
@@ -104,10 +109,12 @@ def main() -> int:
         scenario
         for file in sorted(Path(__file__).parent.glob("scenarios/*.yaml"))
         for scenario in yaml.safe_load(file.read_bytes())
-        if options.match in scenario["name"] and (scenario.get("offline") or not options.fake)
+        if re.search(options.match, scenario["name"]) and not (options.fake and "needs" in scenario)
     ]
     if not scenarios:
-        parser.error(f"no scenario has '{options.match}' in its name")
+        parser.error(f"no scenario's name matches '{options.match}'")
+    if unknown := {each["needs"] for each in scenarios if "needs" in each} - NEEDS:
+        parser.error(f"a scenario needs {', '.join(unknown)}, which is not among NEEDS")
 
     logging.basicConfig(stream=sys.stdout, level=logging.INFO, format="%(message)s")
     log.info("--seed %d", options.seed)

@@ -1,7 +1,7 @@
 - name: a compensation is registered once, and its webhook is verified
+  needs: webhooks
+  destination: {secret: $secret}
   steps:
-    - http: PUT /v1/destinations/$name
-      body: {url: $receiver, secret: $secret}
     - faults: [{do: drop_response, match: /compensations, times: 1}]
     - send: {op: transaction, id: $name, compensations: [{url: $receiver, body: {order: 1}}]}
       expect: {body: $name}
@@ -12,7 +12,6 @@
     - eventually:
         http: GET /v1/compensations?transaction=$name
         expect: {compensations: [{state: done}]}
-    - http: DELETE /v1/destinations/$name
     - webhook: &body '{"order":1}'
     - send: &verify {op: verify_webhook, secret: $secret, headers: $headers, body: *body}
       expect: {ok: true}
@@ -20,6 +19,7 @@
       expect: {ok: false}
 
 - name: a webhook needs one matching signature and a recent timestamp
+  needs: webhooks
   steps:
     - {sign: *body, age_s: 200}
     - {send: *verify, expect: {ok: true}}
@@ -33,9 +33,9 @@
       expect: {ok: false}
 
 - name: a body of ready JSON is delivered as it is
+  needs: webhooks
+  destination: {}
   steps:
-    - http: PUT /v1/destinations/$name
-      body: {url: $receiver}
     - send: {op: transaction, id: $name, compensations: [{url: $receiver, raw_body: *body}]}
       expect: {body: $name}
     - send: {op: throw}
@@ -43,5 +43,4 @@
     - eventually:
         http: GET /v1/compensations?transaction=$name
         expect: {compensations: [{state: done}]}
-    - http: DELETE /v1/destinations/$name
     - webhook: *body

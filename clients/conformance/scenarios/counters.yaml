@@ -1,5 +1,4 @@
 - name: "counters: each unprinted series counts separately"
-  offline: true
   level: 14
   namespaces: &chat
     $name-chat: {kind: sequence, series_counter: unprinted}
@@ -18,7 +17,6 @@
       expect: {ok: $thousand_ones}
 
 - name: "counters: retries skip no number of a series"
-  offline: true
   level: 14
   namespaces: *chat
   steps:
@@ -41,7 +39,6 @@
       expect: {ok: ["4", "2"]}
 
 - name: "counters: a deleted series is not read, and continues if it is used again"
-  offline: true
   level: 14
   namespaces: *chat
   steps:
@@ -62,7 +59,6 @@
       expect: {ok: ["2", "2", "2"]}
 
 - name: "counters: a bad request for series takes no number"
-  offline: true
   level: 14
   namespaces: *chat
   steps:
@@ -96,7 +92,6 @@
       expect: {ok: "1"}
 
 - name: "counters: each printed series counts separately"
-  offline: true
   namespaces:
     $name-shops: {kind: sequence, mode: gapless, template: "{series}-{seq}"}
   steps:
@@ -112,7 +107,6 @@
       expect: *series_invalid
 
 - name: "counters: reading a plain one takes no number"
-  offline: true
   level: 13
   namespaces:
     $name-plain: {kind: sequence, mode: monotonic}
@@ -130,7 +124,6 @@
       expect: *wrong_kind
 
 - name: "counters: timestamps increase, and carry the time"
-  offline: true
   level: 14
   namespaces:
     $name-clock: {kind: timestamp}

@@ -1,4 +1,5 @@
 - name: a rejected token is refreshed
+  needs: credentials
   numbers: 1
   steps:
     - connect: {tokens: [expired, $key]}
@@ -7,6 +8,7 @@
       expect: {ok: {id: "1"}}
 
 - name: a token is refreshed once in a call
+  needs: credentials
   numbers: 1
   steps:
     - connect: {tokens: [expired, revoked, $key]}
@@ -18,6 +20,7 @@
     - *succeeds
 
 - name: an unchanged token is not sent again
+  needs: credentials
   steps:
     - connect: {tokens: [expired]}
     - *refused
@@ -25,6 +28,7 @@
       count: [1, 1]
 
 - name: each call asks for the token
+  needs: credentials
   numbers: 1
   steps:
     - connect: {tokens: [$key, revoked]}
@@ -32,6 +36,7 @@
     - *refused
 
 - name: a token that expires during the body is refreshed for the commit
+  needs: credentials
   numbers: 1
   steps:
     - connect: {tokens: [$key, expired, $key]}

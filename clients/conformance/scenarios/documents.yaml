@@ -1,5 +1,4 @@
 - name: a document is found, corrected and cancelled
-  offline: true
   numbers: 2
   steps:
     - send: &find {op: find_document, namespace: $name, ref: &ref "Müller & Co/7 +50%?#"}
@@ -25,7 +24,6 @@
       expect: {ok: [{id: "1"}]}
 
 - name: a ref is not interpreted as a path
-  offline: true
   numbers: 1
   steps:
     - send: {<<: *number, ref: a}
@@ -36,6 +34,7 @@
     - {send: {<<: *find, ref: "a;b"}, expect: {ok: null}}
 
 - name: a credit note has its own namespace, series and date
+  needs: rules
   numbers: 1
   steps:
     - http: PUT /v1/namespaces/$name-credits
@@ -48,7 +47,6 @@
       expect: {date: "2026-01-05", corrects: "1", corrects_namespace: $name}
 
 - name: iteration returns each document once
-  offline: true
   numbers: 5
   steps:
     - send: {op: generate, namespace: $name, count: 5, idempotency_key: $name}
@@ -58,6 +56,7 @@
       expect: {ok: [{id: "1"}, {id: "2"}, {id: "3"}, {id: "4"}, {id: "5"}]}
 
 - name: iteration continues past an empty page
+  needs: network
   steps:
     - faults:
         - {do: respond, times: 1, body: {documents: [], next_page_token: more}}

@@ -1,5 +1,4 @@
 - name: IDs and batches are distinct strings
-  offline: true
   steps:
     - new_ids: {op: generate, namespace: $name-range}
       count: 1
@@ -7,6 +6,7 @@
       count: 10000
 
 - name: an ID above 2^53 keeps its digits
+  needs: rules
   steps:
     - http: PUT /v1/namespaces/$name-large
       body: {kind: sequence, mode: monotonic, start: "9007199254740993"}
@@ -14,7 +14,6 @@
       expect: {ok: ["9007199254740993"]}
 
 - name: all attempts share one idempotency key
-  offline: true
   numbers: 2
   steps:
     - faults: [{do: drop_response, times: 2}]
@@ -28,7 +27,6 @@
       expect: {ok: ["2"]}
 
 - name: an empty ref is invalid
-  offline: true
   steps:
     - send: {op: generate_for, namespace: $name, ref: ""}
       expect: &invalid {error: {kind: invalid}}
@@ -38,7 +36,6 @@
       expect: *invalid
 
 - name: an empty idempotency key or transaction ID is invalid
-  offline: true
   except: [go] # An empty field of a struct is absent.
   steps:
     - send: {op: generate, namespace: $name, idempotency_key: ""}

@@ -1,4 +1,5 @@
 - name: every order gets the next number while the leader is killed during a commit
+  needs: network
   exclusive: true
   numbers: 30
   steps:
@@ -22,6 +23,7 @@
     - {repeat: [16, 30], steps: *order}
 
 - name: no ID is lost or repeated while the leader is killed during a request for one
+  needs: network
   exclusive: true
   numbers: 30
   steps:

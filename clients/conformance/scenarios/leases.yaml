@@ -1,4 +1,5 @@
 - name: a lease outlives its ttl until it is released
+  needs: other processes
   steps:
     - faults: [{do: drop_response, times: 1}]
     - &acquire
@@ -17,6 +18,7 @@
       expect: {error: {kind: refused, code: lease_held}}
 
 - name: a lease that cannot be renewed is lost before another holder gets it
+  needs: network
   steps:
     - *acquire
     - faults: [{do: hold}]
@@ -24,6 +26,7 @@
     - &lost {send: *held, expect: {ok: false}}
 
 - name: a lease is lost if its token changes
+  needs: other processes
   steps:
     - *acquire
     - http: DELETE /v1/leases/$name?token=$token

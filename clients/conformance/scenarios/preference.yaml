@@ -1,4 +1,5 @@
 - name: durable requests prefer the leader from the third on
+  needs: network
   numbers: 5
   steps:
     - repeat: [1, 3]
@@ -14,6 +15,7 @@
     - at_leader: 5
 
 - name: the preference follows a new leader, and leaves plain requests where they were
+  needs: network
   steps:
     - faults:
         - &follower {do: respond, times: 1, headers: {Tidemark-Leader: "false"}, body: {id: "1"}}
@@ -29,18 +31,21 @@
     - route: abbbcca
 
 - name: no node is preferred if the leader is not among the URLs
+  needs: network
   steps:
     - faults: [{<<: *follower, times: 6}]
     - *six_refs
     - route: abcaaa
 
 - name: no node is preferred if the servers don't say who leads
+  needs: network
   steps:
     - faults: [{<<: *follower, times: 6, headers: {}}]
     - *six_refs
     - route: aaaaaa
 
 - name: a preferred node that hangs costs one timeout
+  needs: network
   steps:
     - connect: {deadline_ms: 6000}
     - faults: [*follower, {do: hold, times: 1}, {<<: *follower, times: 5}]
@@ -48,6 +53,7 @@
     - route: abacaaa
 
 - name: a preferred node that is over its rate quota is left without a pause
+  needs: network
   steps:
     - faults:
         - *follower

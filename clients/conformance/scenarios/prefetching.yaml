@@ -1,4 +1,5 @@
 - name: workers share prefetched IDs
+  needs: network
   steps:
     - faults: [{do: drop_response, times: 1}, {do: duplicate, times: 1}]
     - new_ids: {op: prefetch, namespace: $name-range, workers: 8, count: 500}
@@ -7,11 +8,13 @@
       count: [2, 400]
 
 - name: a gapless sequence is not prefetched
+  needs: rules
   steps:
     - send: {op: prefetch, namespace: $name, workers: 1, count: 1}
       expect: {error: {kind: refused, code: idempotency_key_required}}
 
 - name: a quiet shop's prefetching burns one batch, and resumes when demand returns
+  needs: network
   steps:
     - connect: {urls: [$url]} # One node issues consecutive numbers.
     - new_ids: &order {op: prefetch, namespace: $name-range, workers: 1, count: 1, max_age_ms: 2000}
@@ -32,6 +35,7 @@
       count: [6, 100]
 
 - name: a prefetching caller doesn't get the error of an earlier refill
+  needs: network
   steps:
     - connect: {urls: [$url]}
     - faults:
@@ -46,6 +50,7 @@
       count: 200
 
 - name: a process that was frozen while prefetching gets an ID
+  needs: network
   steps:
     - connect: {urls: [$url], deadline_ms: 4000}
     - faults: [{do: forward, times: 1}, {do: hold}]

@@ -1,4 +1,5 @@
 - name: a refusal is not retried
+  needs: network
   steps:
     - send: {op: generate, namespace: $name-missing}
       expect: {error: {kind: refused, code: namespace_not_found}}
@@ -12,6 +13,7 @@
       count: [3, 3]
 
 - name: a redirect is not followed
+  needs: network
   steps:
     - faults: [{do: respond, times: 1, status: 307, headers: {Location: $url/elsewhere}}]
     - send: *number
@@ -20,12 +22,14 @@
       count: [0, 0]
 
 - name: a wrong API key is refused
+  needs: credentials
   steps:
     - connect: {api_key: wrong}
     - send: *number
       expect: {error: {kind: refused, code: credentials_invalid}}
 
 - name: a dead node is skipped
+  needs: network
   numbers: 1
   steps:
     - repeat: [1, 8] # Each client shuffles the URLs.
@@ -36,6 +40,7 @@
           expect: {ok: {id: "1"}}
 
 - name: a cluster that accepts no connection is unavailable
+  needs: network
   steps:
     - connect: {urls: [$dead_url], deadline_ms: 3000}
     - &unavailable
@@ -45,6 +50,7 @@
         seconds: [1, 6]
 
 - name: Retry-After is awaited
+  needs: network
   numbers: 1
   steps:
     - faults:
@@ -57,6 +63,7 @@
       seconds: [0.99, 10]
 
 - name: a gateway's 429 is retried after its Retry-After
+  needs: network
   numbers: 1
   steps:
     - faults:
@@ -70,6 +77,7 @@
       seconds: [0, 5]
 
 - name: a gateway's 429 that hides a success costs no second number
+  needs: network
   numbers: 3
   steps:
     - faults: [&hidden {do: replace_response, times: 2, status: 429}]
@@ -85,6 +93,7 @@
       expect: {ok: {state: committed, ids: ["3"]}}
 
 - name: an outcome stays unknown after a gateway's 429
+  needs: network
   numbers: 1
   steps:
     - faults: [{do: drop_response, times: 1}, {do: respond, status: 429, headers: {Retry-After: "999999999"}}]
@@ -95,6 +104,7 @@
     - *succeeds
 
 - name: a gateway's 429 is retried soon if its Retry-After is unreadable
+  needs: network
   numbers: 1
   steps:
     - faults:
@@ -104,6 +114,7 @@
     - *succeeds
 
 - name: a node's 429 that is not retryable is final
+  needs: network
   steps:
     - faults: [{do: respond, status: 429, body: {code: limit_reached, outcome: refused, retryable: false}}]
     - send: *number
@@ -112,6 +123,7 @@
       count: [1, 1]
 
 - name: a Retry-After beyond the deadline ends the call after one round
+  needs: network
   steps:
     - faults:
         - do: respond
@@ -125,6 +137,7 @@
       count: [3, 3]
 
 - name: broken responses are retried
+  needs: network
   numbers: 1
   steps:
     - connect: {deadline_ms: 12000}
@@ -137,6 +150,7 @@
     - *succeeds
 
 - name: an outcome stays unknown when a retry is refused
+  needs: network
   numbers: 1
   steps:
     - faults:
@@ -153,6 +167,7 @@
     - *unknown
 
 - name: a hidden retry of the HTTP library leaves the outcome unknown
+  needs: network
   numbers: 2
   steps:
     - *succeeds # Some libraries repeat a request that has a key if a reused connection breaks.
@@ -161,6 +176,7 @@
       expect: {error: {kind: unknown}}
 
 - name: a private CA is trusted only if it is configured
+  needs: credentials
   numbers: 1
   steps:
     - connect: {urls: [$tls_url], deadline_ms: 3000}
@@ -171,6 +187,7 @@
     - *succeeds
 
 - name: a slow response within the deadline succeeds
+  needs: network
   numbers: 1
   steps:
     - *succeeds

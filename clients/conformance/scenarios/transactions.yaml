@@ -12,13 +12,13 @@
     - &already_committed
       send: *order
       expect: *committed
-    - http: POST /v1/transactions/$name/cancel
+    - send: {op: cancel_transaction, id: $name}
+      expect: {ok: {state: cancelled}}
     - &already_ended
       send: *order
       expect: &ended {error: {kind: refused, code: transaction_ended}}
 
 - name: a failing body voids, and is skipped afterwards
-  offline: true
   steps:
     - *enter
     - &throw
@@ -32,10 +32,12 @@
   steps:
     - send: {op: get_transaction, id: $name}
       expect: {ok: null}
-    - http: POST /v1/transactions/$name/void
+    - send: {op: void_transaction, id: $name}
+      expect: {ok: {state: voided, expires: false}}
     - *already_ended
 
 - name: the body is skipped after a restore, and in a state of a later release
+  needs: network
   steps:
     - faults:
         - {do: respond, times: 1, body: &restored {id: $name, state: unknown, opened_at: "2026-01-01T00:00:00Z", reserved: []}}
@@ -44,7 +46,6 @@
     - *already_ended
 
 - name: an order that is retried after midnight gets its number
-  offline: true
   level: 11
   numbers: 1
   steps:
@@ -55,6 +56,7 @@
       expect: *committed
 
 - name: an order survives a crash in its body
+  needs: other processes
   numbers: 1
   steps:
     - *enter
@@ -63,6 +65,7 @@
     - *commit
 
 - name: an order whose opening got no response can be retried
+  needs: network
   numbers: 1
   steps:
     - &impatient
@@ -76,6 +79,7 @@
     - *commit
 
 - name: a commit whose responses are lost is unknown, and is not voided
+  needs: network
   numbers: 1
   steps:
     - *impatient
@@ -92,6 +96,7 @@
     - *already_committed
 
 - name: a commit that arrives after the deadline was reported as unknown
+  needs: network
   numbers: 1
   steps:
     - *impatient
@@ -102,6 +107,7 @@
     - *already_committed
 
 - name: a refused commit is not voided
+  needs: network
   numbers: 1
   steps:
     - faults: [{do: respond, match: /commit, times: 1, status: 401, body: {code: credentials_invalid, outcome: refused, retryable: false}}]
@@ -112,6 +118,7 @@
     - *commit
 
 - name: a failed void does not hide the error of the body
+  needs: network
   steps:
     - *impatient
     - faults: [{do: drop_request, match: /void}]
@@ -122,6 +129,7 @@
       expect: {state: open}
 
 - name: a stalled worker cannot commit the next attempt
+  needs: other processes
   steps:
     - &enter_briefly
       send: {<<: *order, ttl_s: 1}
@@ -136,9 +144,11 @@
     - *still_open
 
 - name: a stalled worker cannot void the next attempt
+  needs: other processes
   steps: [*enter_briefly, *expire, *reopen, *throw, *still_open]
 
 - name: an expired order runs again as the next attempt
+  needs: other processes
   numbers: 1
   steps:
     - *enter_briefly
@@ -149,6 +159,7 @@
     - *commit
 
 - name: a transaction without an ID is opened once
+  needs: network
   numbers: 2
   steps:
     - faults: [{do: drop_response, times: 2}]
@@ -160,7 +171,6 @@
       expect: {transactions: []}
 
 - name: an interrupted order stays open, and is committed once
-  offline: true
   numbers: 1
   steps:
     - *enter
@@ -175,10 +185,10 @@
     - *already_committed
 
 - name: an order can be run again after an error of the client in its body
+  needs: network
+  destination: {}
   numbers: 1
   steps:
-    - http: PUT /v1/destinations/$name
-      body: {url: $receiver}
     - faults: # The long Retry-After ends the call before its deadline.
         - {do: replace_response, match: /compensations, times: 1, status: 502, body: Bad Gateway}
         - do: respond
@@ -197,9 +207,9 @@
       count: [0, 0]
     - {send: *refundable, expect: {body: $name}}
     - *commit
-    - http: DELETE /v1/destinations/$name
 
 - name: a failing second delivery does not void the shared attempt
+  needs: other processes
   level: 10
   numbers: 1
   steps:
@@ -212,16 +222,17 @@
     - *already_committed
 
 - name: a failing first delivery does not void the shared attempt
+  needs: other processes
   level: 10
   numbers: 1
   steps: [*enter, *reopen, *throw, *other_worker_commits, *already_committed]
 
 - name: a shared attempt can be run again after its body failed
   level: 10
-  offline: true
   numbers: 1
   steps: [*enter, *interrupt, *enter, *throw, *reported_open, *enter, *commit]
 
 - name: a body that fails after another worker's commit reports its own error
+  needs: other processes
   numbers: 1
   steps: [*enter, *reopen, *other_worker_commits, *throw, *already_committed]

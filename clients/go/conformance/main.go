@@ -31,7 +31,7 @@ type object = map[string]any
 type command struct {
 	Op, ID, Name, Reason, Secret, Body string
 
-	Namespace, Ref, Series, Date, Corrects string
+	Namespace, Ref, Series, Date, Corrects, Format, Period, From, To string
 
 	URLs          []string
 	Tokens        []string
@@ -42,6 +42,7 @@ type command struct {
 	Workers       int
 	State         tidemark.DocumentState
 	Reserve       map[string]int
+	Items         []tidemark.Reservation
 	Headers       map[string]string
 	Compensations []compensation
 
@@ -161,14 +162,28 @@ func (d *driver) execute(ctx context.Context, cmd command) (any, error) {
 			return nil, err
 		}
 		return summarize(tx), nil
+	case "commit_transaction":
+		tx, err := d.client.Commit(ctx, tidemark.Transaction{ID: cmd.ID})
+		return summarize(tx), err
+	case "void_transaction":
+		tx, err := d.client.Void(ctx, tidemark.Transaction{ID: cmd.ID}, cmd.Reason)
+		return summarize(tx), err
+	case "cancel_transaction":
+		tx, err := d.client.CancelTransaction(ctx, cmd.ID, cmd.Reason)
+		return summarize(tx), err
 	case "find_document":
 		doc, found, err := d.client.FindDocument(ctx, cmd.Namespace, cmd.Ref)
 		if !found {
 			return nil, err
 		}
-		return doc, nil
+		return describe(doc), nil
 	case "cancel_document":
-		return d.client.CancelDocument(ctx, cmd.Namespace, cmd.Ref, cmd.Reason)
+		cancel := d.client.CancelDocument
+		if cmd.ID != "" {
+			cancel = d.client.CancelDocumentByID
+		}
+		doc, err := cancel(ctx, cmd.Namespace, cmp.Or(cmd.ID, cmd.Ref), cmd.Reason)
+		return describe(doc), err
 	case "list_documents":
 		return d.listDocuments(ctx, cmd)
 	case "acquire_lease":
@@ -230,6 +245,7 @@ func (d *driver) connect(cmd command) (err error) {
 func (d *driver) generate(ctx context.Context, cmd command) (tidemark.Generated, error) {
 	return d.client.GenerateWith(ctx, tidemark.GenerateRequest{
 		Namespace:         cmd.Namespace,
+		Format:            cmd.Format,
 		Count:             cmd.Count,
 		Ref:               cmd.Ref,
 		Series:            cmd.Series,
@@ -274,7 +290,7 @@ func (d *driver) prefetch(ctx context.Context, cmd command) ([]string, error) {
 }
 
 func (d *driver) transact(ctx context.Context, cmd command) (tidemark.Transaction, error) {
-	req := tidemark.TransactionRequest{ID: cmd.ID, TTL: cmd.ttl()}
+	req := tidemark.TransactionRequest{ID: cmd.ID, TTL: cmd.ttl(), Ref: cmd.Ref, Reserve: cmd.Items, IdempotencyKey: cmd.IdempotencyKey}
 	for _, name := range slices.Sorted(maps.Keys(cmd.Reserve)) {
 		item := tidemark.Reservation{Namespace: name, Count: cmd.Reserve[name], Date: cmd.Date}
 		req.Reserve = append(req.Reserve, item)
@@ -306,17 +322,30 @@ func summarize(tx tidemark.Transaction) object {
 	for _, item := range tx.Reserved {
 		ids = append(ids, item.IDs...)
 	}
-	return object{"id": tx.ID, "state": tx.State, "ids": ids}
+	return object{"id": tx.ID, "state": tx.State, "ids": ids, "reason": tx.Reason, "expires": !tx.ExpiresAt.IsZero()}
 }
 
-func (d *driver) listDocuments(ctx context.Context, cmd command) ([]tidemark.Document, error) {
-	docs := []tidemark.Document{}
-	filter := tidemark.DocumentFilter{State: cmd.State, PageSize: cmd.PageSize}
+func describe(doc tidemark.Document) object {
+	correctedBy := []string{}
+	for _, correction := range doc.Corrections {
+		correctedBy = append(correctedBy, correction.ID)
+	}
+	return object{
+		"id": doc.ID, "ref": doc.Ref, "state": doc.State, "reason": doc.Reason,
+		"corrects": doc.Corrects, "corrects_namespace": doc.CorrectsNamespace, "corrected_by": correctedBy,
+	}
+}
+
+func (d *driver) listDocuments(ctx context.Context, cmd command) ([]object, error) {
+	docs := []object{}
+	filter := tidemark.DocumentFilter{
+		State: cmd.State, PageSize: cmd.PageSize, Series: cmd.Series, Period: cmd.Period, From: cmd.From, To: cmd.To,
+	}
 	for doc, err := range d.client.Documents(ctx, cmd.Namespace, filter) {
 		if err != nil {
 			return nil, err
 		}
-		docs = append(docs, doc)
+		docs = append(docs, describe(doc))
 	}
 	return docs, nil
 }

@@ -1,17 +1,17 @@
 package tidemarktest
 
 import (
+	"fmt"
+	"math/rand/v2"
 	"net/http"
-	"regexp"
 	"slices"
 	"strconv"
 	"time"
-	"unicode/utf16"
 
 	"tidemark.invalid/tidemark"
 )
 
-// Unless a test declares it, a namespace's first ID decides between the first two kinds.
+// Unless a test declares it, a namespace's first use decides between the first two kinds.
 type kind int
 
 const (
@@ -22,9 +22,7 @@ const (
 	uuids
 )
 
-const timestampCounterBits = 18
-
-var printedName = regexp.MustCompile(`^[\w.-]{1,64}$`)
+var bitsBelowTime = map[kind]int{timestamps: 18, uuids: 12}
 
 // A line's series is empty if its namespace has none.
 type line struct{ namespace, series string }
@@ -62,15 +60,26 @@ func (f *Fake) kindOf(l line) kind {
 	return known
 }
 
-// validateSeries refuses a series that the namespace can't have, or the lack of one that it needs.
-func (f *Fake) validateSeries(l line) *problem {
+func (f *Fake) isSequence(namespace string) bool { return bitsBelowTime[f.kinds[namespace]] == 0 }
+
+func (f *Fake) validateDocuments(namespace string) *problem {
+	if f.kinds[namespace] == unprintedSeries {
+		return refuse(422, tidemark.CodeWrongKind, "unprinted series have no refs, dates or transactions")
+	}
+	return nil
+}
+
+// validateLine refuses a series or date that the namespace can't have, or the lack of its series.
+func (f *Fake) validateLine(l line, date string) *problem {
 	switch k := f.kindOf(l); {
 	case k == unprintedSeries:
 		return f.validateUnprinted(l.namespace, l.series)
-	case k == printedSeries && !printedName.MatchString(l.series):
+	case k == printedSeries && !labelForm.MatchString(l.series):
 		return refuse(422, tidemark.CodeSeriesInvalid, "%s needs a series of 1 to 64 of A-Z a-z 0-9 _ . -", l.namespace)
 	case k != printedSeries && l.series != "":
 		return refuse(422, tidemark.CodeSeriesInvalid, "%s has no series", l.namespace)
+	case date != "" && !f.isSequence(l.namespace):
+		return refuse(422, tidemark.CodeWrongKind, "%s is not a sequence, so it has no dates", l.namespace)
 	}
 	return nil
 }
@@ -79,8 +88,7 @@ func (f *Fake) validateUnprinted(namespace string, names ...string) *problem {
 	if f.kinds[namespace] != unprintedSeries {
 		return refuse(422, tidemark.CodeSeriesInvalid, "%s has no unprinted series; call the fake's WithUnprintedSeries", namespace)
 	}
-	// A node counts UTF-16 code units.
-	malformed := func(name string) bool { return name == "" || len(utf16.Encode([]rune(name))) > 255 }
+	malformed := func(name string) bool { return name == "" || length(name) > 255 }
 	if len(names) < 1 || len(names) > 1000 || slices.ContainsFunc(names, malformed) {
 		return refuse(422, tidemark.CodeSeriesInvalid, "name 1 to 1,000 series, each of 1 to 255 characters")
 	}
@@ -90,14 +98,14 @@ func (f *Fake) validateUnprinted(namespace string, names ...string) *problem {
 func (f *Fake) nextID(l line) string {
 	k := f.kindOf(l)
 	f.kinds[l.namespace] = k
-	if k == uuids {
-		return uuid7()
-	}
 	value := f.counters[l].last + 1
-	if k == timestamps {
-		value = max(value, time.Now().UnixMilli()<<timestampCounterBits)
+	if bits := bitsBelowTime[k]; bits > 0 {
+		value = max(value, time.Now().UnixMilli()<<bits)
 	}
 	f.counters[l] = counter{last: value, listed: true}
+	if k == uuids {
+		return fmt.Sprintf("%08x-%04x-7%03x-%04x-%012x", value>>28, value>>12&0xffff, value&0xfff, 0x8000|rand.N(1<<14), rand.Int64N(1<<48))
+	}
 	if k == printedSeries {
 		return l.series + "-" + strconv.FormatInt(value, 10)
 	}
@@ -146,7 +154,9 @@ func (f *Fake) deleteSeries(r *http.Request, req struct{ Series []string }) (obj
 func (f *Fake) readCounter(r *http.Request, _ struct{}) (object, *problem) {
 	l := line{namespace: r.PathValue("name")}
 	status := object{"name": l.namespace}
-	if k := f.kindOf(l); k == plain || k == timestamps {
+	if k := f.kindOf(l); k == timestamps && f.counters[l].last == 0 {
+		status["next"] = "0"
+	} else if k == plain || k == timestamps {
 		status["next"] = strconv.FormatInt(f.counters[l].last+1, 10)
 	}
 	return status, nil

@@ -2,6 +2,7 @@
 package tidemarktest
 
 import (
+	"cmp"
 	"encoding/json"
 	"fmt"
 	"io"
@@ -17,6 +18,7 @@ import (
 // Every namespace exists and counts "1", "2", ..., except "default", which returns UUIDs. If its
 // first request has a series, each series counts separately, as in "berlin-1". Unprinted series and
 // timestamps must be declared. There are no other templates, and no periods or permissions.
+// Transactions and leases expire by the clock.
 // A request that the fake can't serve is refused with [tidemark.CodeUnknownFeature].
 type Fake struct {
 	client *tidemark.Client
@@ -25,7 +27,8 @@ type Fake struct {
 	kinds         map[string]kind
 	counters      map[line]counter
 	registers     map[string][]*tidemark.Document
-	replays       map[string]replay // By idempotency key.
+	originals     map[*tidemark.Document]*tidemark.Document // By the document that corrects it.
+	replays       map[string]replay                         // By idempotency key.
 	transactions  map[string]*transaction
 	compensations []*Compensation
 	leases        map[string]lease
@@ -38,6 +41,7 @@ func NewFake() *Fake {
 		kinds:        map[string]kind{defaultNamespace: uuids},
 		counters:     map[line]counter{},
 		registers:    map[string][]*tidemark.Document{},
+		originals:    map[*tidemark.Document]*tidemark.Document{},
 		replays:      map[string]replay{},
 		transactions: map[string]*transaction{},
 		leases:       map[string]lease{},
@@ -86,12 +90,16 @@ func serve[Body, Result any](f *Fake, operation func(*http.Request, Body) (Resul
 	return func(w http.ResponseWriter, r *http.Request) {
 		f.mu.Lock()
 		defer f.mu.Unlock()
+		f.expireOverdue()
 		var body Body
 		var result any
-		var failure *problem
-		if err := json.NewDecoder(r.Body).Decode(&body); err != nil && err != io.EOF {
-			failure = invalid(err.Error())
-		} else {
+		err := json.NewDecoder(r.Body).Decode(&body)
+		failure := cmp.Or(
+			check(err == nil || err == io.EOF, "%v", err),
+			checkSegment(r.PathValue("name"), nameForm),
+			checkSegment(r.PathValue("id"), labelForm),
+		)
+		if failure == nil {
 			result, failure = operation(r, body)
 		}
 		if failure != nil {
@@ -125,8 +133,7 @@ func refuse(status int, code tidemark.Code, format string, args ...any) *problem
 	return &problem{status, code, fmt.Sprintf(format, args...)}
 }
 
-func invalid(detail string) *problem { return &problem{422, tidemark.CodeRequestInvalid, detail} }
-
 func unsupported(feature string) *problem {
-	return refuse(422, tidemark.CodeUnknownFeature, "the fake does not support %s; test with a real node", feature)
+	return refuse(422, tidemark.CodeUnknownFeature, "the fake does not support %s; test this against a real node, "+
+		"which `tidemark demo --nodes 1` starts (docs/guides/testing.md)", feature)
 }

@@ -3,7 +3,6 @@ package tidemarktest
 import (
 	"errors"
 	"reflect"
-	"slices"
 	"testing"
 
 	"tidemark.invalid/tidemark"
@@ -45,11 +44,6 @@ func TestTheOnlyFormatIsUUID(t *testing.T) {
 	wantEqual(t, code(client.GenerateWith(ctx, tidemark.GenerateRequest{Format: "ulid"})), tidemark.CodeUnknownFeature)
 }
 
-func TestATransactionHasAtMostSixteenItems(t *testing.T) {
-	req := tidemark.TransactionRequest{Reserve: slices.Repeat(order.Reserve, 17)}
-	wantEqual(t, code(NewFake().Client().Begin(t.Context(), req)), tidemark.CodeRequestInvalid)
-}
-
 func TestASecondWorkerDoesNotVoidTheFirst(t *testing.T) {
 	ctx, client := t.Context(), NewFake().Client()
 	first := must(client.Begin(ctx, order))
@@ -84,14 +78,19 @@ func TestAnExpiredAttemptIsCompensatedAndLockedOut(t *testing.T) {
 	ctx, client := t.Context(), fake.Client()
 	stalled := must(client.Begin(ctx, order))
 	for range 2 {
-		must(client.AddCompensation(ctx, stalled, "url", []int{1}))
+		must(client.AddCompensation(ctx, stalled, "https://shop.example/undo", []int{1}))
 	}
 	wantEqual(t, fake.Expire(order.ID), true)
 	next := must(client.Begin(ctx, order))
 	wantEqual(t, code(client.Commit(ctx, stalled)), tidemark.CodeTransactionEnded)
 	wantEqual(t, code(client.Commit(ctx, tidemark.Transaction{ID: order.ID})), tidemark.CodeTransactionEnded)
 	must(client.Commit(ctx, next))
-	wantEqual(t, fake.Compensations(), []Compensation{{"cp_1", "order", "url", "[1]", true}})
+	wantEqual(t, fake.Compensations(), []Compensation{{"cp_1", "order", "https://shop.example/undo", "[1]", true}})
+}
+
+func TestAHolderHasNoControlCharacters(t *testing.T) {
+	req := tidemark.LeaseRequest{Name: "job", Holder: "host\n"}
+	wantEqual(t, code(NewFake().Client().AcquireLease(t.Context(), req)), tidemark.CodeRequestInvalid)
 }
 
 func TestALeaseHasOneHolderAtATime(t *testing.T) {

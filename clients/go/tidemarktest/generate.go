@@ -2,13 +2,9 @@ package tidemarktest
 
 import (
 	"cmp"
-	"crypto/rand"
-	"encoding/binary"
 	"encoding/json"
-	"fmt"
 	"net/http"
-	"reflect"
-	"time"
+	"slices"
 
 	"tidemark.invalid/tidemark"
 )
@@ -23,100 +19,112 @@ type generateRequest struct {
 }
 
 type replay struct {
-	request generateRequest
-	result  object
+	item  tidemark.Reservation
+	names []string
+	ids   []string
 }
 
 func (f *Fake) generate(r *http.Request, req generateRequest) (object, *problem) {
-	req.Count = cmp.Or(req.Count, 1)
-	key := r.Header.Get("Idempotency-Key")
-	if key == "" || req.Ref != "" {
-		return f.issue(req)
-	}
-	if earlier, found := f.replays[key]; found {
-		if !reflect.DeepEqual(earlier.request, req) {
-			return nil, refuse(422, tidemark.CodeIdempotencyKeyReused, "the key was used for another request")
-		}
-		return earlier.result, nil
-	}
-	if f.kinds[req.Namespace] == timestamps && req.Count > 100 {
-		return nil, refuse(422, tidemark.CodeNotRepeatable, "a key covers up to 100 timestamps")
-	}
-	result, failure := f.issue(req)
-	if failure == nil {
-		f.replays[key] = replay{req, result}
-	}
-	return result, failure
-}
-
-func (f *Fake) issue(req generateRequest) (object, *problem) {
-	if req.Format != "" && req.Format != "uuid7" {
-		return nil, unsupported("the format " + req.Format)
-	}
 	var names []string
-	if json.Unmarshal(req.Series, &names) == nil {
-		ids, failure := f.nextInEach(req.Namespace, names)
-		return object{"ids": ids}, failure
-	}
-	item := tidemark.Reservation{
+	var series string
+	listed := json.Unmarshal(req.Series, &names) == nil
+	_ = json.Unmarshal(req.Series, &series) // It fails for a list, or if there is none.
+	item, failure := readItem(tidemark.Reservation{
 		Namespace:         cmp.Or(req.Namespace, defaultNamespace),
 		Count:             req.Count,
+		Series:            series,
 		Date:              req.Date,
 		Corrects:          req.Corrects,
 		CorrectsNamespace: req.CorrectsNamespace,
-	}
-	_ = json.Unmarshal(req.Series, &item.Series) // It fails only if there is none.
-	if failure := f.validate(item, cmp.Or(req.Ref, req.Date, req.Corrects) != ""); failure != nil {
+	}, 10_000)
+	if failure = cmp.Or(failure, validateFormat(req)); failure != nil {
 		return nil, failure
 	}
 	if req.Ref != "" {
 		return f.generateFor(item, req.Ref)
 	}
+	key := r.Header.Get("Idempotency-Key")
+	if failure = checkForm("the idempotency key", key, keyForm); failure != nil {
+		return nil, failure
+	}
+	first, replayed := f.replays[key]
+	switch {
+	case replayed && (first.item != item || !slices.Equal(first.names, names)):
+		failure = refuse(422, tidemark.CodeIdempotencyKeyReused, "the key was used for another request")
+	case replayed:
+	case listed:
+		first.ids, failure = f.nextInEach(item.Namespace, names)
+	default:
+		first.ids, failure = f.issue(item, key != "")
+	}
+	if failure == nil && key != "" {
+		f.replays[key] = replay{item, names, first.ids}
+	}
+	return object{"ids": first.ids}, failure
+}
+
+func validateFormat(req generateRequest) *problem {
+	switch {
+	case req.Format == "":
+		return nil
+	case cmp.Or(req.Namespace, req.Ref, req.Date, req.Corrects, string(req.Series)) != "":
+		return check(false, "a format has no namespace, ref, date, series or corrects")
+	case req.Format != "uuid7" && req.Format != "uuid":
+		return unsupported("the format " + req.Format)
+	}
+	return nil
+}
+
+func (f *Fake) issue(item tidemark.Reservation, keyed bool) ([]string, *problem) {
+	sequence := f.isSequence(item.Namespace)
+	// As in a gapless sequence, for which the client adds a key, all numbers are documents.
+	recorded := sequence && f.kinds[item.Namespace] != unprintedSeries
+	failure := f.validateCorrects(item, nil)
+	if item.Date != "" || item.Corrects != "" {
+		failure = cmp.Or(failure, f.validateDocuments(item.Namespace))
+	}
+	failure = cmp.Or(
+		failure,
+		check(item.Corrects == "" || keyed && recorded, "corrects needs a ref, or an idempotency key in a sequence"),
+		f.validateLine(line{item.Namespace, item.Series}, item.Date),
+	)
+	if failure != nil {
+		return nil, failure
+	}
+	if keyed && !sequence && item.Count > 100 {
+		return nil, refuse(422, tidemark.CodeNotRepeatable, "a key covers up to 100 IDs of this kind")
+	}
 	ids := f.nextIDs(item)
-	if f.kinds[item.Namespace] != unprintedSeries {
+	if recorded {
 		for _, id := range ids {
 			f.register(item, id)
 		}
 	}
-	return object{"ids": ids}, nil
+	return ids, nil
 }
 
 func (f *Fake) generateFor(item tidemark.Reservation, ref string) (object, *problem) {
-	if item.Count != 1 {
-		return nil, invalid("a ref gets exactly one ID")
+	if failure := cmp.Or(
+		checkText("ref", ref, 255),
+		check(item.Count == 1, "a ref gets exactly one ID"),
+		f.validateDocuments(item.Namespace),
+		f.validateLine(line{item.Namespace, item.Series}, item.Date),
+	); failure != nil {
+		return nil, failure
 	}
 	doc, missing := f.documentByRef(item.Namespace, ref)
 	if missing != nil {
+		if failure := f.validateCorrects(item, nil); failure != nil {
+			return nil, failure
+		}
 		doc = f.register(item, f.nextIDs(item)[0])
 		doc.Ref = ref
 	}
-	if doc.Series != item.Series || (item.Corrects != "" && doc.Corrects != item.Corrects) {
+	sameTarget := doc.Corrects == item.Corrects && doc.CorrectsNamespace == item.CorrectsNamespace
+	if doc.Series != item.Series || (item.Corrects != "" && !sameTarget) {
 		return nil, refuse(409, tidemark.CodeRefConflict, "ref %q has another series, or corrects another document", ref)
 	}
 	return object{"id": doc.ID, "state": doc.State}, nil
-}
-
-func (f *Fake) validate(item tidemark.Reservation, isDocument bool) *problem {
-	if failure := f.validateSeries(line{item.Namespace, item.Series}); failure != nil {
-		return failure
-	}
-	if isDocument && f.kinds[item.Namespace] == unprintedSeries {
-		return refuse(422, tidemark.CodeWrongKind, "unprinted series have no refs, dates or transactions")
-	}
-	if item.Date != "" && f.kinds[item.Namespace] == timestamps {
-		return refuse(422, tidemark.CodeWrongKind, "a timestamp has no date")
-	}
-	if item.Count < 1 || item.Count > 10_000 {
-		return invalid("count must be from 1 to 10,000")
-	}
-	if _, err := time.Parse(time.DateOnly, item.Date); item.Date != "" && err != nil {
-		return invalid("date must have the form 2026-11-30")
-	}
-	if item.Corrects == "" {
-		return nil
-	}
-	_, failure := f.documentByID(cmp.Or(item.CorrectsNamespace, item.Namespace), item.Corrects)
-	return failure
 }
 
 func (f *Fake) nextIDs(item tidemark.Reservation) []string {
@@ -125,12 +133,4 @@ func (f *Fake) nextIDs(item tidemark.Reservation) []string {
 		ids[i] = f.nextID(line{item.Namespace, item.Series})
 	}
 	return ids
-}
-
-func uuid7() string {
-	var b [16]byte
-	binary.BigEndian.PutUint64(b[:], uint64(time.Now().UnixMilli())<<16)
-	_, _ = rand.Read(b[6:]) // It never fails.
-	b[6], b[8] = b[6]&0x0f|0x70, b[8]&0x3f|0x80
-	return fmt.Sprintf("%x-%x-%x-%x-%x", b[:4], b[4:6], b[6:8], b[8:10], b[10:])
 }

@@ -1,6 +1,7 @@
 package tidemarktest
 
 import (
+	"cmp"
 	"net/http"
 	"strconv"
 	"time"
@@ -14,9 +15,10 @@ type lease struct {
 }
 
 func (f *Fake) acquireLease(r *http.Request, req struct{ Holder, TTL string }) (object, *problem) {
-	ttl, err := time.ParseDuration(req.TTL)
-	if err != nil {
-		return nil, invalid(err.Error())
+	ttl, failure := readTTL(req.TTL, 1)
+	failure = cmp.Or(failure, checkForm("holder", req.Holder, holderForm), checkText("holder", req.Holder, 255))
+	if failure != nil {
+		return nil, failure
 	}
 	name, now := r.PathValue("name"), time.Now()
 	current := f.leases[name]

@@ -6,14 +6,12 @@ import (
 	"encoding/json"
 	"fmt"
 	"net/http"
-	"regexp"
+	"slices"
 	"strconv"
 	"time"
 
 	"tidemark.invalid/tidemark"
 )
-
-var transactionID = regexp.MustCompile(`^[\w.-]{1,64}$`)
 
 // A Compensation is a registered webhook. The fake never calls it.
 type Compensation struct {
@@ -28,6 +26,7 @@ type Compensation struct {
 func (f *Fake) Compensations() []Compensation {
 	f.mu.Lock()
 	defer f.mu.Unlock()
+	f.expireOverdue()
 	var all []Compensation
 	for _, compensation := range f.compensations {
 		all = append(all, *compensation)
@@ -36,7 +35,6 @@ func (f *Fake) Compensations() []Compensation {
 }
 
 // Expire ends a transaction as if its TTL had passed, and reports whether it was open.
-// The fake's transactions never expire otherwise.
 func (f *Fake) Expire(id string) bool {
 	f.mu.Lock()
 	defer f.mu.Unlock()
@@ -46,6 +44,24 @@ func (f *Fake) Expire(id string) bool {
 	}
 	tx.abort(tidemark.TransactionExpired, "")
 	return true
+}
+
+func (f *Fake) expireOverdue() {
+	now := time.Now()
+	for _, tx := range f.transactions {
+		if tx.State == tidemark.TransactionOpen && !now.Before(tx.ExpiresAt) {
+			tx.abort(tidemark.TransactionExpired, "")
+		}
+	}
+}
+
+func (f *Fake) pendingItems() (items []tidemark.Reserved) {
+	for _, tx := range f.transactions {
+		if tx.State == tidemark.TransactionOpen {
+			items = append(items, tx.Reserved...)
+		}
+	}
+	return items
 }
 
 // A transaction is the latest attempt under an ID.
@@ -58,15 +74,19 @@ type transaction struct {
 	compensations []*Compensation
 }
 
+func (tx *transaction) end(state tidemark.TransactionState, reason string) {
+	tx.State, tx.Reason, tx.EndedAt, tx.ExpiresAt = state, reason, time.Now().UTC(), time.Time{}
+}
+
 func (tx *transaction) abort(state tidemark.TransactionState, reason string) {
-	tx.State, tx.Reason, tx.EndedAt = state, reason, time.Now().UTC()
+	tx.end(state, reason)
 	for _, compensation := range tx.compensations {
 		compensation.Due = true
 	}
 }
 
 func (f *Fake) cancel(tx *transaction, reason string) {
-	tx.State, tx.Reason = tidemark.TransactionCancelled, reason
+	tx.end(tidemark.TransactionCancelled, reason)
 	for _, doc := range tx.documents {
 		f.markCancelled(doc, reason)
 	}
@@ -85,27 +105,28 @@ type openRequest struct {
 }
 
 func (f *Fake) open(r *http.Request, req openRequest) (*transaction, *problem) {
-	id := cmp.Or(r.PathValue("id"), fmt.Sprintf("tx_%.13x", sha256.Sum256([]byte(r.Header.Get("Idempotency-Key")))))
-	if !transactionID.MatchString(id) {
-		return nil, invalid("a transaction's ID has 1 to 64 letters, digits, dots, dashes or underscores")
+	key := r.Header.Get("Idempotency-Key")
+	id := cmp.Or(r.PathValue("id"), fmt.Sprintf("tx_%.13x", sha256.Sum256([]byte(key))))
+	ttl, failure := readTTL(req.TTL, 30)
+	failure = cmp.Or(
+		failure,
+		checkForm("the idempotency key", key, keyForm),
+		checkText("ref", req.Ref, 255),
+		check(len(req.Reserve) <= 16, "a transaction has at most 16 items"),
+	)
+	for i := 0; failure == nil && i < len(req.Reserve); i++ {
+		req.Reserve[i].Reservation, failure = f.admit(req.Reserve[i].Reservation)
 	}
-	ttl, err := time.ParseDuration(cmp.Or(req.TTL, "15m"))
-	if err != nil || ttl <= 0 {
-		return nil, invalid("ttl must be positive")
-	}
-	if len(req.Reserve) > 16 {
-		return nil, invalid("a transaction has at most 16 items")
-	}
-	for i, item := range req.Reserve {
-		item.Count, item.NumberAt = cmp.Or(item.Count, 1), cmp.Or(item.NumberAt, tidemark.NumberAtCommit)
-		if failure := f.validate(item.Reservation, true); failure != nil {
-			return nil, failure
-		}
-		req.Reserve[i] = item
+	if failure != nil {
+		return nil, failure
 	}
 	if tx := f.transactions[id]; tx != nil && tx.State != tidemark.TransactionExpired {
-		tx.shared = true
-		return tx, nil
+		return tx, tx.join(req)
+	}
+	for i, item := range req.Reserve {
+		if failure := f.validateCorrects(item.Reservation, req.Reserve[:i]); failure != nil {
+			return nil, failure
+		}
 	}
 	f.serial++
 	now := time.Now().UTC()
@@ -122,6 +143,45 @@ func (f *Fake) open(r *http.Request, req openRequest) (*transaction, *problem) {
 	f.assignIDs(tx, tidemark.NumberAtReserve)
 	f.transactions[id] = tx
 	return tx, nil
+}
+
+// admit checks an item, and fixes the kind of namespace that its commit will find.
+func (f *Fake) admit(item tidemark.Reservation) (tidemark.Reservation, *problem) {
+	item, failure := readItem(item, 1000)
+	l := line{item.Namespace, item.Series}
+	failure = cmp.Or(
+		failure,
+		checkForm("series", cmp.Or(item.Series, "absent"), labelForm),
+		f.validateLine(l, item.Date),
+		f.validateDocuments(item.Namespace),
+	)
+	if failure != nil {
+		return item, failure
+	}
+	if item.Count > 100 && !f.isSequence(item.Namespace) {
+		return item, refuse(422, "rule_invalid", "an item has at most 100 IDs of %s", item.Namespace)
+	}
+	f.kinds[item.Namespace] = f.kindOf(l)
+	return item, nil
+}
+
+func (tx *transaction) join(req openRequest) *problem {
+	if tx.Attempt == "" { // It was voided before it was opened.
+		return tx.require(tidemark.TransactionOpen)
+	}
+	// A retry may have other dates, and may leave out what a document corrects.
+	repeats := func(first, retry tidemark.Reserved) bool {
+		retry.Date = first.Date
+		if retry.Corrects == "" {
+			retry.Corrects, retry.CorrectsNamespace = first.Corrects, first.CorrectsNamespace
+		}
+		return first.Reservation == retry.Reservation
+	}
+	if tx.Ref != req.Ref || !slices.EqualFunc(tx.Reserved, req.Reserve, repeats) {
+		return refuse(422, tidemark.CodeIdempotencyKeyReused, "%s has other items or another ref", tx.ID)
+	}
+	tx.shared = true
+	return nil
 }
 
 func (f *Fake) assignIDs(tx *transaction, at tidemark.NumberAt) {
@@ -150,7 +210,7 @@ func (f *Fake) findTransaction(r *http.Request, _ struct{}) (*transaction, *prob
 // ownAttempt returns the latest attempt. The request must name it, unless it is the first.
 func (f *Fake) ownAttempt(r *http.Request, req attemptRequest) (*transaction, *problem) {
 	tx, failure := f.findTransaction(r, struct{}{})
-	if failure != nil {
+	if failure = cmp.Or(checkForm("attempt", req.Attempt, attemptForm), failure); failure != nil {
 		return nil, failure
 	}
 	if req.Attempt != tx.Attempt && (req.Attempt != "" || tx.reopened) {
@@ -167,7 +227,7 @@ func (f *Fake) commit(r *http.Request, req attemptRequest) (*transaction, *probl
 	if tx.State != tidemark.TransactionOpen {
 		return tx, tx.require(tidemark.TransactionCommitted)
 	}
-	tx.State, tx.EndedAt = tidemark.TransactionCommitted, time.Now().UTC()
+	tx.end(tidemark.TransactionCommitted, "")
 	f.assignIDs(tx, tidemark.NumberAtCommit)
 	for _, item := range tx.Reserved {
 		for _, id := range item.IDs {
@@ -180,9 +240,12 @@ func (f *Fake) commit(r *http.Request, req attemptRequest) (*transaction, *probl
 }
 
 func (f *Fake) void(r *http.Request, req attemptRequest) (*transaction, *problem) {
+	if failure := checkWords("reason", req.Reason, 255); failure != nil {
+		return nil, failure
+	}
 	// A void may precede the opening.
 	if id := r.PathValue("id"); f.transactions[id] == nil && req.Attempt == "" {
-		f.transactions[id] = &transaction{Transaction: tidemark.Transaction{ID: id, State: tidemark.TransactionOpen}}
+		f.transactions[id] = &transaction{Transaction: tidemark.Transaction{ID: id, State: tidemark.TransactionOpen, OpenedAt: time.Now().UTC()}}
 	}
 	tx, failure := f.ownAttempt(r, req)
 	if failure != nil {
@@ -199,7 +262,7 @@ func (f *Fake) void(r *http.Request, req attemptRequest) (*transaction, *problem
 
 func (f *Fake) cancelTransaction(r *http.Request, req attemptRequest) (*transaction, *problem) {
 	tx, failure := f.findTransaction(r, struct{}{})
-	if failure != nil {
+	if failure = cmp.Or(checkWords("reason", req.Reason, 255), failure); failure != nil {
 		return nil, failure
 	}
 	if tx.State == tidemark.TransactionCommitted {
@@ -220,10 +283,16 @@ func (f *Fake) addCompensation(r *http.Request, req attemptRequest) (object, *pr
 	if req.Body != nil && json.Unmarshal(req.Body, &body) != nil {
 		body = string(req.Body) // It is not a string, so it is delivered as JSON.
 	}
+	if failure := checkCompensation(req.URL, body); failure != nil {
+		return nil, failure
+	}
 	for _, earlier := range tx.compensations {
 		if earlier.URL == req.URL && earlier.Body == body {
 			return object{"id": earlier.ID}, nil
 		}
+	}
+	if len(tx.compensations) == 16 {
+		return nil, refuse(429, tidemark.CodeLimitReached, "a transaction has up to 16 compensations")
 	}
 	added := &Compensation{ID: fmt.Sprintf("cp_%d", len(f.compensations)+1), Transaction: tx.ID, URL: req.URL, Body: body}
 	tx.compensations = append(tx.compensations, added)

@@ -54,11 +54,27 @@ def pick(request: Json, *names: str) -> Json:
 
 
 def transaction_json(found: tidemark.Transaction) -> Json:
-    return {"id": found.id, "state": found.state, "ids": found.ids}
+    return {
+        "id": found.id,
+        "state": found.state,
+        "ids": found.ids,
+        "reason": found.reason or "",
+        "expires": found.expires_at is not None,
+    }
 
 
 def document_json(found: tidemark.Document) -> Json:
-    return {"id": found.id, "ref": found.ref, "state": found.state, "corrects": found.corrects}
+    names = "id", "ref", "state", "reason", "corrects", "corrects_namespace"
+    return {name: getattr(found, name) or "" for name in names} | {
+        "corrected_by": found.corrected_by
+    }
+
+
+def with_dates(fields: Json) -> Json:
+    return {
+        name: dt.date.fromisoformat(value) if name.endswith("date") else value
+        for name, value in fields.items()
+    }
 
 
 class Driver:
@@ -138,7 +154,11 @@ class Driver:
         return [id for batch in batches for id in batch]
 
     async def transaction(self, request: Json) -> Json:
-        options = pick(request, "id", "reserve")
+        options = pick(request, "id", "reserve", "idempotency_key")
+        if "items" in request:
+            options["reserve"] = [
+                tidemark.Reservation(**with_dates(each)) for each in request["items"]
+            ]
         if "date" in request:
             date = dt.date.fromisoformat(request["date"])
             options["reserve"] = [
@@ -169,17 +189,30 @@ class Driver:
         found = await resolve(self.client.find_transaction(request["id"]))
         return transaction_json(found) if found else None
 
+    async def commit_transaction(self, request: Json) -> Json:
+        return transaction_json(await resolve(self.client.commit_transaction(request["id"])))
+
+    async def void_transaction(self, request: Json) -> Json:
+        options = pick(request, "id", "reason")
+        return transaction_json(await resolve(self.client.void_transaction(**options)))
+
+    async def cancel_transaction(self, request: Json) -> Json:
+        options = pick(request, "id", "reason")
+        return transaction_json(await resolve(self.client.cancel_transaction(**options)))
+
     async def find_document(self, request: Json) -> Json | None:
         found = await resolve(self.client.find_document(request["namespace"], request["ref"]))
         return document_json(found) if found else None
 
     async def cancel_document(self, request: Json) -> Json:
-        options = pick(request, "namespace", "ref", "reason")
+        options = pick(request, "namespace", "ref", "id", "reason")
         return document_json(await resolve(self.client.cancel_document(**options)))
 
     async def list_documents(self, request: Json) -> list[Json]:
         state = tidemark.DocumentState(request["state"]) if "state" in request else None
-        documents = self.client.documents(state=state, **pick(request, "namespace", "page_size"))
+        options = pick(request, "namespace", "page_size", "series", "period")
+        options |= {f"{name}_date": day for name, day in pick(request, "from", "to").items()}
+        documents = self.client.documents(state=state, **with_dates(options))
         if ASYNC:
             return [document_json(document) async for document in documents]
         return [document_json(document) for document in documents]
@@ -216,6 +249,8 @@ async def main() -> None:
                 write({"error": {"kind": "interrupted"}})
             except BodyError:
                 write({"error": {"kind": "body"}})
+            except NotImplementedError as error:
+                write({"error": {"kind": "refused", "detail": str(error)}})
             except ValueError as error:
                 write({"error": {"kind": "invalid", "detail": str(error)}})
             except tidemark.TidemarkError as error:

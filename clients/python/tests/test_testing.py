@@ -4,7 +4,13 @@ import uuid
 
 import pytest
 
-from tidemark_client import AlreadyCommitted, RefusedError, Reservation
+from tidemark_client import (
+    AlreadyCommitted,
+    RefusedError,
+    Reservation,
+    _fake_register,
+    _fake_transactions,
+)
 from tidemark_client.testing import AsyncFakeClient, FakeClient
 
 
@@ -58,10 +64,20 @@ def test_one_name_is_not_taken_for_a_list_of_letters():
         assert fake.last_in_series("chat", ["ann", "a"]) == {"ann": "2"}
 
 
-def test_a_transaction_has_at_most_sixteen_items(fake):
-    order = fake.transaction("a", {f"n{i}": 1 for i in range(17)})
-    with pytest.raises(RefusedError, match="at most 16"), order:
-        pytest.fail("the body ran")
+def test_an_expired_attempt_is_compensated_and_the_next_has_its_own_steps(fake, monkeypatch):
+    def a_minute_later(seconds_ahead=0):
+        return _fake_register.instant(60 + seconds_ahead)
+
+    def pay():
+        with fake.transaction("a", {"invoices": 1}, ttl=60) as tx:
+            tx.add_compensation("https://shop.example/refund")
+            monkeypatch.setattr(_fake_transactions, "instant", a_minute_later)
+        return tx.ids
+
+    with pytest.raises(RefusedError, match="expired"):
+        pay()
+    assert pay() == ["1"]
+    assert [each.due for each in fake.compensations] == [True, False]
 
 
 def test_an_order_that_is_retried_after_midnight_keeps_its_date(fake):
@@ -105,6 +121,11 @@ def test_a_lease_has_one_holder(fake):
         pytest.fail("the body ran")
     with fake.lease("a") as second:
         assert second.token > first.token
+
+
+def test_a_holder_has_no_control_characters(fake):
+    with pytest.raises(RefusedError, match="holder must"), fake.lease("a", holder="host\n"):
+        pytest.fail("the body ran")
 
 
 def test_the_fake_works_with_asyncio():

@@ -5,9 +5,11 @@ import { createInterface } from "node:readline";
 import {
   Client,
   type Compensation,
+  type Document,
   type DocumentState,
   type IdSource,
   type Lease,
+  type Reservation,
   TidemarkError,
   timeOf,
   type Transaction,
@@ -40,10 +42,14 @@ interface Command {
   batch_size?: number;
   id?: string;
   reserve?: Record<string, number>;
+  items?: (Reservation & { number_at?: Reservation["numberAt"] })[];
   ttl_s?: number;
   compensations?: (Compensation & { raw_body?: string })[];
   reason: string;
   page_size: number;
+  period?: string;
+  from?: string;
+  to?: string;
   state?: DocumentState;
   name: string;
   names: string[];
@@ -75,9 +81,11 @@ const operations: Record<string, (command: Command) => unknown> = {
     const declared = { unprintedSeries: kinds.unprinted_series, timestamps: kinds.timestamps };
     client = fake ? new FakeClient(declared) : new Client(urls, { deadlineMs, ca, ...access });
   },
-  async generate({ namespace, count, series, idempotency_key: idempotencyKey }) {
-    if (count === undefined) return [await client.generate(namespace, { series, idempotencyKey })];
-    return client.generateMany(namespace, count, { series, idempotencyKey });
+  async generate({ namespace, count, series, corrects, ...rest }) {
+    const { idempotency_key: idempotencyKey, corrects_namespace: correctsNamespace } = rest;
+    const options = { series, corrects, correctsNamespace, idempotencyKey };
+    if (count === undefined) return [await client.generate(namespace, options)];
+    return client.generateMany(namespace, count, options);
   },
   async generate_for({ namespace, ref, series, date, corrects, corrects_namespace }) {
     const fields = { series, date, corrects, correctsNamespace: corrects_namespace };
@@ -105,12 +113,19 @@ const operations: Record<string, (command: Command) => unknown> = {
     await Promise.all(Array.from({ length: workers }, work));
     return ids;
   },
-  async transaction({ id, reserve: counts, date, ttl_s: ttlSeconds, compensations = [] }) {
+  async transaction({ id, ref, reserve: counts, items, date, compensations = [], ...rest }) {
     const reserve = date
       ? Object.entries(counts ?? {}).map(([namespace, count]) => ({ namespace, count, date }))
-      : counts;
+      : (items?.map((item) => ({ ...item, numberAt: item.number_at })) ?? counts);
     const caller = new AbortController();
-    const options = { ...(id !== undefined && { id }), reserve, ttlSeconds, signal: caller.signal };
+    const options = {
+      ...(id !== undefined && { id }),
+      ref,
+      reserve,
+      ttlSeconds: rest.ttl_s,
+      idempotencyKey: rest.idempotency_key,
+      signal: caller.signal,
+    };
     const committed = await client.transaction(options, async (tx) => {
       for (const { url, body, raw_body: raw } of compensations) {
         await tx.compensate({ url, body: raw === undefined ? body : Buffer.from(raw) });
@@ -127,11 +142,27 @@ const operations: Record<string, (command: Command) => unknown> = {
     const found = await client.transactions.find(id);
     return found && summarize(found);
   },
-  find_document: ({ namespace, ref }) => client.documents(namespace).find(ref),
-  cancel_document: ({ namespace, ref, reason }) =>
-    client.documents(namespace).cancel(ref, { reason }),
-  list_documents: ({ namespace, page_size: pageSize, state }) =>
-    Array.fromAsync(client.documents(namespace).list({ pageSize, state })),
+  commit_transaction: ({ id = "" }) =>
+    client.transactions.commit({ id, attempt: null }).then(summarize),
+  void_transaction: ({ id = "", reason }) =>
+    client.transactions.void({ id, attempt: null }, { reason }).then(summarize),
+  cancel_transaction: ({ id = "", reason }) =>
+    client.transactions.cancel(id, { reason }).then(summarize),
+  async find_document({ namespace, ref }) {
+    const found = await client.documents(namespace).find(ref);
+    return found && describe(found);
+  },
+  async cancel_document({ namespace, ref, id, reason }) {
+    const documents = client.documents(namespace);
+    return describe(
+      await (id ? documents.cancelById(id, { reason }) : documents.cancel(ref, { reason })),
+    );
+  },
+  list_documents: ({ namespace, page_size: pageSize, state, series, period, from, to }) =>
+    Array.fromAsync(
+      client.documents(namespace).list({ pageSize, state, series, period, from, to }),
+      describe,
+    ),
   async acquire_lease({ name, ttl_s: ttlSeconds }) {
     const lease = await client.acquireLease(name, { ttlSeconds });
     leases.set(name, lease);
@@ -155,8 +186,21 @@ function inTurn(tokens: string[]): () => string {
   return () => (last = tokens.shift() ?? last);
 }
 
-function summarize({ id, state, reserved }: Transaction): object {
-  return { id, state, ids: reserved.flatMap((item) => item.ids ?? []) };
+function summarize({ id, state, reserved, reason, expiresAt }: Transaction): object {
+  const ids = reserved.flatMap((item) => item.ids ?? []);
+  return { id, state, ids, reason: reason ?? "", expires: expiresAt !== null };
+}
+
+function describe(document: Document): object {
+  return {
+    id: document.id,
+    state: document.state,
+    ref: document.ref ?? "",
+    reason: document.reason ?? "",
+    corrects: document.corrects ?? "",
+    corrects_namespace: document.correctsNamespace ?? "",
+    corrected_by: document.corrections.map(({ id }) => id),
+  };
 }
 
 async function read(): Promise<Command | undefined> {

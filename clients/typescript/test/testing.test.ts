@@ -32,9 +32,14 @@ test("a series may have any name, but one name is not a list", async () => {
   );
 });
 
-test("a transaction has at most 16 items", async () => {
-  const reserve = Array.from({ length: 17 }, (_, i) => ({ namespace: `n${i}` }));
-  await assert.rejects(new FakeClient().transaction({ reserve }, succeed), /at most 16/);
+test("what JavaScript can pass despite the types is treated as on a node", async () => {
+  const client = new FakeClient();
+  const invalid = { code: "request_invalid" };
+  await assert.rejects(client.generateFor("invoices", 17 as never), invalid);
+  await assert.rejects(client.generate("shops", { series: 17 as never }), invalid);
+  await assert.rejects(client.generateFor("invoices", "a", { date: new Date() as never }), invalid);
+  await assert.rejects(client.acquireLease("report", { holder: "host\n" }), invalid);
+  assert.equal(await client.generateFor("invoices", "a", { corrects: null as never }), "1");
 });
 
 test("a cancelled correction is marked at its original", async () => {

@@ -9,7 +9,8 @@ import httpx
 from ._client import AsyncClient, Client
 from ._cluster import Cluster
 from ._fake_counters import FakeCounters
-from ._fake_node import FakeNode, RecordedCompensation
+from ._fake_node import FakeNode
+from ._fake_transactions import RecordedCompensation
 from ._operations import Operations
 from ._runtime import AsyncioRuntime, ThreadRuntime, Work
 
@@ -47,23 +48,26 @@ class FakeClient(Client):
 
     Every namespace exists and counts "1", "2", ..., except `default`, which returns UUIDs.
     If its first request has a series, each series counts separately, as in "berlin-1".
-    There are no other templates, no periods, permissions or quotas, and nothing expires.
+    There are no other templates, no periods, permissions or quotas. Transactions and leases expire
+    by the wall clock.
 
     Args:
         unprinted_series: the namespaces that have unprinted series.
         timestamps: the namespaces of the kind `timestamp`.
-
-    Attributes:
-        compensations: the webhooks that were registered, in order. None is ever sent.
     """
 
     def __init__(
         self, *, unprinted_series: Iterable[str] = (), timestamps: Iterable[str] = ()
     ) -> None:
         runtime = _ThreadRuntime(FakeCounters(unprinted_series, timestamps))
-        self.compensations = runtime.node.compensations
+        self._node = runtime.node
         self._cluster = Cluster(runtime, _URL, None, _DEADLINE_SECONDS)
         self._operations = Operations(self._cluster)
+
+    @property
+    def compensations(self) -> list[RecordedCompensation]:
+        """The webhooks that were registered, in order. None is ever sent."""
+        return self._node.compensations()
 
     def __enter__(self) -> "FakeClient":
         return self
@@ -76,8 +80,13 @@ class AsyncFakeClient(AsyncClient):
         self, *, unprinted_series: Iterable[str] = (), timestamps: Iterable[str] = ()
     ) -> None:
         runtime = _AsyncioRuntime(FakeCounters(unprinted_series, timestamps))
-        self.compensations = runtime.node.compensations
+        self._node = runtime.node
         self._cluster = Cluster(runtime, _URL, None, _DEADLINE_SECONDS)
+
+    @property
+    def compensations(self) -> list[RecordedCompensation]:
+        """The webhooks that were registered, in order. None is ever sent."""
+        return self._node.compensations()
 
     async def __aenter__(self) -> "AsyncFakeClient":
         return self

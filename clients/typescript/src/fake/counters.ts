@@ -1,6 +1,6 @@
 import { randomUUID } from "node:crypto";
 import { COUNTER_BITS } from "../timestamps.js";
-import { Refusal } from "./protocol.js";
+import { check, type CheckedItem, LABEL, Refusal } from "./protocol.js";
 
 export interface FakeOptions {
   /** The namespaces that have unprinted series. */
@@ -9,9 +9,10 @@ export interface FakeOptions {
   timestamps?: readonly string[] | undefined;
 }
 
-/** Unless a test declares it, a namespace's first ID decides between the first two. */
+/** Unless a test declares it, a namespace's first use decides between the first two. */
 type Kind = "plain" | "printed" | "unprinted" | "timestamp" | "uuid";
 
+const BITS_BELOW_TIME: Partial<Record<Kind, bigint>> = { timestamp: COUNTER_BITS, uuid: 12n };
 const SERIES_MAX = 1_000;
 const NAME_LENGTH_MAX = 255;
 
@@ -29,36 +30,59 @@ export class FakeCounters {
     return this.#kinds.get(namespace) === "unprinted";
   }
 
-  isTimestamp(namespace: string): boolean {
-    return this.#kinds.get(namespace) === "timestamp";
+  isSequence(namespace: string): boolean {
+    return !BITS_BELOW_TIME[this.#kind(namespace, "")];
   }
 
-  /** Refuses a series that the namespace can't have, or the lack of one that it needs. */
-  check(namespace: string, series: string): void {
-    const kind = this.#kind(namespace, series);
+  /** Refuses a series or date that the namespace can't have, or the lack of its series. */
+  check(namespace: string, series: string | null, date: string | null): void {
+    check(typeof (series ?? "") === "string", "series must be a string");
+    const kind = this.#kind(namespace, series ?? "");
     if (kind === "unprinted") {
-      this.#checkUnprinted(namespace, [series]);
+      this.#checkUnprinted(namespace, [series ?? ""]);
     } else if (kind !== "printed") {
-      if (series) throw invalid(`${namespace} has no series`);
-    } else if (!/^[\w.-]{1,64}$/.test(series)) {
+      if (series !== null) throw invalid(`${namespace} has no series`);
+    } else if (!LABEL.test(series ?? "")) {
       throw invalid(`${namespace} needs a series of 1 to 64 of A-Z a-z 0-9 _ . -`);
     }
+    if (date && !this.isSequence(namespace)) {
+      throw new Refusal(422, "wrong_kind", `${namespace} is not a sequence, so it has no dates`);
+    }
+  }
+
+  checkDocuments(namespace: string): void {
+    if (!this.isUnprinted(namespace)) return;
+    throw new Refusal(422, "wrong_kind", "unprinted series have no refs, dates or transactions");
+  }
+
+  /** Checks an item of a transaction, and fixes the kind that its commit will find. */
+  checkItem({ namespace, series, date, count }: CheckedItem): void {
+    this.check(namespace, series, date);
+    this.checkDocuments(namespace);
+    if (count > 100 && !this.isSequence(namespace)) {
+      throw new Refusal(422, "rule_invalid", `an item has at most 100 IDs of ${namespace}`);
+    }
+    this.#kinds.set(namespace, this.#kind(namespace, series ?? ""));
   }
 
   next(namespace: string, series: string): string {
     const kind = this.#kind(namespace, series);
     this.#kinds.set(namespace, kind);
-    if (kind === "uuid") return randomUUID();
     const line = this.#line(namespace, series);
-    const floor = kind === "timestamp" ? BigInt(Date.now()) << COUNTER_BITS : 0n;
+    const bits = BITS_BELOW_TIME[kind];
+    const floor = bits ? BigInt(Date.now()) << bits : 0n;
     line.last = floor > line.last ? floor : line.last + 1n;
     line.listed = true;
+    if (kind === "uuid") {
+      const hex = line.last.toString(16).padStart(15, "0");
+      return `${hex.slice(0, 8)}-${hex.slice(8, 12)}-7${hex.slice(12)}${randomUUID().slice(18)}`;
+    }
     return kind === "printed" ? `${series}-${line.last}` : String(line.last);
   }
 
-  nextInEach(namespace: string, names: string[]): object {
+  nextInEach(namespace: string, names: string[]): string[] {
     this.#checkUnprinted(namespace, names);
-    return { ids: names.map((name) => this.next(namespace, name)) };
+    return names.map((name) => this.next(namespace, name));
   }
 
   read(namespace: string, names: string[]): object {
@@ -78,8 +102,10 @@ export class FakeCounters {
   }
 
   counter(name: string): object {
-    const plain = ["plain", "timestamp"].includes(this.#kind(name, ""));
-    return { name, next: plain ? String(this.#line(name, "").last + 1n) : null };
+    const kind = this.#kind(name, "");
+    const { last } = this.#line(name, "");
+    if (kind === "timestamp" && !last) return { name, next: "0" };
+    return { name, next: kind === "plain" || kind === "timestamp" ? String(last + 1n) : null };
   }
 
   #kind(namespace: string, series: string): Kind {

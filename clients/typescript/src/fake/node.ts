@@ -1,8 +1,20 @@
 import { randomUUID } from "node:crypto";
-import { isDeepStrictEqual } from "node:util";
 import { asArray, asString } from "../wire.js";
 import type { FakeCounters } from "./counters.js";
-import { type Body, Refusal, ttlMs, unsupported } from "./protocol.js";
+import {
+  type Body,
+  checkForm,
+  checkText,
+  KEY,
+  LABEL,
+  NAME,
+  orNull,
+  printedId,
+  readBody,
+  Refusal,
+  ttlMs,
+  unsupported,
+} from "./protocol.js";
 import { FakeRegister } from "./register.js";
 import { FakeTransactions } from "./transactions.js";
 
@@ -11,20 +23,20 @@ export class FakeNode {
   readonly #counters: FakeCounters;
   readonly #register: FakeRegister;
   readonly transactions: FakeTransactions;
-  readonly #results = new Map<string, { body: Body; result: unknown }>();
+  readonly #idsByKey = new Map<string, string>();
   readonly #leases = new Map<string, { holder: string; token: string; end: number }>();
   #lastToken = 0;
 
   constructor(counters: FakeCounters) {
     this.#counters = counters;
     this.#register = new FakeRegister(counters);
-    this.transactions = new FakeTransactions(this.#register);
+    this.transactions = new FakeTransactions(counters, this.#register);
   }
 
   readonly fetch: typeof fetch = (input, { method = "GET", headers, body } = {}) => {
     const url = input instanceof Request ? input.url : input;
-    const fields = JSON.parse(typeof body === "string" ? body : "{}") as Body;
     try {
+      const fields = readBody(typeof body === "string" ? body : "{}");
       return respond(200, this.#route(method, new URL(url), new Headers(headers), fields));
     } catch (error) {
       // If this threw, the client would retry until its deadline.
@@ -44,10 +56,12 @@ export class FakeNode {
     const key = headers.get("idempotency-key");
     const { transactions } = this;
     const register = this.#register;
+    if (name.includes("/"))
+      throw new Refusal(404, "path_not_found", "a name can't contain a slash");
+    if (name) checkForm("the name", name, path[0] === "transactions" ? LABEL : NAME);
     switch (`${method} ${pattern.join("/")}`) {
       case "POST generate":
-        if (key === null) return register.generate(body, false);
-        return this.#once(`generate ${key}`, body, () => register.generate(body, true));
+        return register.generate(body, key, transactions.pending());
       case "GET namespaces/*/counter":
         return this.#counters.counter(name);
       case "POST namespaces/*/series/read":
@@ -57,16 +71,20 @@ export class FakeNode {
       case "GET namespaces/*/refs/*":
         return register.byRef(name, ref);
       case "POST namespaces/*/refs/*/cancel":
-        return register.cancel(register.byRef(name, ref), body.reason);
+        return register.cancel(register.byRef(name, ref), orNull(body.reason));
       case "GET namespaces/*/documents":
         return register.list(name, url.searchParams);
       case "POST namespaces/*/documents/cancel": {
-        const document = register.byId(name, body.id);
-        if (document.transaction) transactions.cancelOnlyDocument(document.transaction, body);
-        return register.cancel(document, body.reason);
+        const document = register.byId(name, printedId("id", body.id ?? ""));
+        if (document.transaction && document.state !== "cancelled") {
+          transactions.cancelOnlyDocument(document.transaction, body);
+        }
+        return register.cancel(document, orNull(body.reason));
       }
       case "POST transactions": {
-        const id = this.#once(`open ${key}`, body, () => `tx_${randomUUID()}`);
+        checkForm("idempotencyKey", key, KEY);
+        const id = this.#idsByKey.get(key ?? "") ?? `tx_${randomUUID()}`;
+        this.#idsByKey.set(key ?? "", id);
         return transactions.open(id, body);
       }
       case "PUT transactions/*":
@@ -93,22 +111,18 @@ export class FakeNode {
     }
   }
 
-  #once<T>(key: string, body: Body, execute: () => T): T {
-    const first = this.#results.get(key) ?? { body, result: execute() };
-    this.#results.set(key, first);
-    if (isDeepStrictEqual(first.body, body)) return first.result as T;
-    throw new Refusal(422, "idempotency_key_reused", "the key was used for another request");
-  }
-
   #acquire(name: string, { holder, ttl }: Body): object {
+    const ms = ttlMs(1, ttl);
+    checkForm("holder", holder, /^\P{Cc}+$/u);
+    checkText("holder", holder);
     const last = this.#leases.get(name);
     const held = last && last.end > Date.now() ? last : undefined;
     if (held && held.holder !== holder) {
       throw new Refusal(409, "lease_held", `${held.holder} holds ${name}`);
     }
     const token = held?.token ?? String(++this.#lastToken);
-    this.#leases.set(name, { holder, token, end: Date.now() + ttlMs(ttl) });
-    return { token, ttlRemainingMillis: ttlMs(ttl) };
+    this.#leases.set(name, { holder, token, end: Date.now() + ms });
+    return { token, ttlRemainingMillis: ms };
   }
 }
 

@@ -1,7 +1,20 @@
 import { isDeepStrictEqual } from "node:util";
 import type { Document } from "../documents.js";
 import type { TransactionData, TransactionState } from "../transaction-snapshot.js";
-import { type Body, type Item, Refusal, timestamp, ttlMs } from "./protocol.js";
+import type { FakeCounters } from "./counters.js";
+import {
+  type Body,
+  check,
+  checkCompensation,
+  type CheckedItem,
+  checkForm,
+  LABEL,
+  orNull,
+  readItem,
+  Refusal,
+  timestamp,
+  ttlMs,
+} from "./protocol.js";
 import type { FakeRegister } from "./register.js";
 
 export interface RecordedCompensation {
@@ -15,50 +28,59 @@ export interface RecordedCompensation {
 
 interface Attempt {
   view: Omit<TransactionData, "reserved">;
-  items: (Item & { ids: string[] | null })[];
+  items: (CheckedItem & { ids: string[] | null })[];
   documents: Document[];
   shared: boolean;
   reopened: boolean;
 }
 
+const ITEMS_MAX = 16;
+const COMPENSATIONS_MAX = 16;
+
 export class FakeTransactions {
+  readonly #counters: FakeCounters;
   readonly #register: FakeRegister;
   readonly #current = new Map<string, Attempt>();
   readonly #compensations: { id: string; url: string; body: unknown; owner: Attempt }[] = [];
   #lastAttempt = 0;
 
-  constructor(register: FakeRegister) {
+  constructor(counters: FakeCounters, register: FakeRegister) {
+    this.#counters = counters;
     this.#register = register;
   }
 
+  /** Returns the items of all open transactions. */
+  pending(): CheckedItem[] {
+    return [...this.#current.values()].flatMap((each) =>
+      stateOf(each) === "open" ? each.items : [],
+    );
+  }
+
   open(id: string, { reserve = [], ttl, ref }: Partial<Body>): TransactionData {
-    if (!/^[\w.-]{1,64}$/.test(id)) {
-      const detail = "a transaction's ID has 1 to 64 letters, digits, dots, dashes or underscores";
-      throw new Refusal(422, "request_invalid", detail);
-    }
+    const expiresAt = timestamp(ttlMs(30, ttl));
+    check(reserve.length <= ITEMS_MAX, `a transaction has at most ${ITEMS_MAX} items`);
+    const items = reserve.map((item) => readItem(item, 1_000));
+    for (const { series } of items) if (series !== null) checkForm("series", series, LABEL);
+    for (const item of items) this.#counters.checkItem(item);
     const known = this.#current.get(id);
-    if (known && stateOf(known) !== "expired") {
-      known.shared = true;
-      return show(known);
-    }
-    if (reserve.length > 16) {
-      throw new Refusal(422, "request_invalid", "a transaction has at most 16 items");
-    }
-    for (const item of reserve) this.#register.check(item, 1_000, true);
+    if (known && stateOf(known) !== "expired") return join(known, items, orNull(ref));
+    items.forEach((item, i) =>
+      this.#register.checkCorrects(item, [...this.pending(), ...items.slice(0, i)]),
+    );
     const attempt: Attempt = {
       view: {
         id,
         state: "open",
         attempt: String(++this.#lastAttempt),
-        ref: ref ?? null,
+        ref: orNull(ref),
         reason: null,
         openedAt: timestamp(),
-        expiresAt: timestamp(ttlMs(ttl)),
+        expiresAt,
         endedAt: null,
       },
-      items: reserve.map((item) => ({
+      items: items.map((item) => ({
         ...item,
-        ids: item.number_at === "reserve" ? this.#register.take(item) : null,
+        ids: item.numberAt === "reserve" ? this.#register.take(item) : null,
       })),
       documents: [],
       shared: false,
@@ -84,14 +106,18 @@ export class FakeTransactions {
   }
 
   void(id: string, body: Body, unlessShared: boolean): TransactionData {
-    if (!this.#current.has(id) && !body.attempt) this.open(id, {});
+    if (!this.#current.has(id) && !body.attempt) {
+      // A void may precede the opening.
+      this.open(id, {});
+      this.#get(id).view.attempt = null;
+    }
     const attempt = inState(this.#own(id, body), "open", "expired", "voided");
     return unlessShared && attempt.shared ? show(attempt) : end(attempt, "voided", body.reason);
   }
 
   cancel(id: string, body: Body): TransactionData {
     const attempt = inState(this.#get(id), "committed", "cancelled");
-    for (const document of attempt.documents) this.#register.cancel(document, body.reason);
+    for (const document of attempt.documents) this.#register.cancel(document, orNull(body.reason));
     return end(attempt, "cancelled", body.reason);
   }
 
@@ -103,13 +129,19 @@ export class FakeTransactions {
   }
 
   compensate(transaction: string, request: Body): { id: string } {
+    const { url } = request;
+    const body = request.body ?? {};
+    checkCompensation(url, body);
     const owner = inState(this.#own(transaction, request), "open");
-    const { url, body = {} } = request;
-    const known = this.#compensations.find(
-      (each) => each.owner === owner && each.url === url && isDeepStrictEqual(each.body, body),
-    );
-    const id = known?.id ?? `cp_${this.#compensations.length + 1}`;
-    if (!known) this.#compensations.push({ id, url, body, owner });
+    const own = this.#compensations.filter((each) => each.owner === owner);
+    const known = own.find((each) => each.url === url && isDeepStrictEqual(each.body, body));
+    if (known) return { id: known.id };
+    if (own.length === COMPENSATIONS_MAX) {
+      const detail = `a transaction has up to ${COMPENSATIONS_MAX} compensations`;
+      throw new Refusal(429, "limit_reached", detail);
+    }
+    const id = `cp_${this.#compensations.length + 1}`;
+    this.#compensations.push({ id, url, body, owner });
     return { id };
   }
 
@@ -129,6 +161,7 @@ export class FakeTransactions {
 
   /** Returns the current attempt. The request must name it, unless it is the first. */
   #own(id: string, body: Body): Attempt {
+    checkForm("attempt", body.attempt ?? "1", /^[1-9]\d{0,17}$/);
     const found = this.#get(id);
     if (body.attempt ? body.attempt !== found.view.attempt : found.reopened) {
       const detail = `transaction ${id} was reopened; send the attempt of your own opening`;
@@ -136,6 +169,25 @@ export class FakeTransactions {
     }
     return found;
   }
+}
+
+function join(known: Attempt, items: CheckedItem[], ref: string | null): TransactionData {
+  const { id, attempt } = known.view;
+  if (attempt === null) throw new Refusal(409, "transaction_ended", `transaction ${id} is voided`);
+  // A retry may have other dates, and may leave out what a document corrects.
+  const repeats = (first: Attempt["items"][number], i: number) => {
+    const corrects = items[i]?.corrects ?? first.corrects;
+    return isDeepStrictEqual(first, { ...items[i], date: first.date, ids: first.ids, corrects });
+  };
+  if (
+    known.view.ref !== ref ||
+    known.items.length !== items.length ||
+    !known.items.every(repeats)
+  ) {
+    throw new Refusal(422, "idempotency_key_reused", `${id} has other items or another ref`);
+  }
+  known.shared = true;
+  return show(known);
 }
 
 function inState(attempt: Attempt, ...states: TransactionState[]): Attempt {
@@ -149,23 +201,28 @@ function stateOf({ view }: Attempt): TransactionState {
   if (view.state === "open" && view.expiresAt && view.expiresAt <= timestamp()) {
     view.state = "expired";
     view.endedAt = view.expiresAt;
+    view.expiresAt = null;
   }
   return view.state;
 }
 
 function end(attempt: Attempt, state: TransactionState, reason?: string): TransactionData {
   if (attempt.view.state !== state) {
-    attempt.view = { ...attempt.view, state, reason: reason ?? null, endedAt: timestamp() };
+    attempt.view = {
+      ...attempt.view,
+      state,
+      reason: orNull(reason),
+      expiresAt: null,
+      endedAt: timestamp(),
+    };
   }
   return show(attempt);
 }
 
 function show(attempt: Attempt): TransactionData {
   const state = stateOf(attempt);
-  const reserved = attempt.items.map(
-    ({ namespace, count = 1, series = null, date = null, ids }) => {
-      return { namespace, count, series, date, ids, period: null };
-    },
-  );
+  const reserved = attempt.items.map(({ namespace, count, series, date, ids }) => {
+    return { namespace, count, series, date, ids, period: null };
+  });
   return { ...attempt.view, state, reserved };
 }

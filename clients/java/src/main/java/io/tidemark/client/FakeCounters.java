@@ -10,10 +10,14 @@ import java.util.UUID;
 
 /** The counters of {@link FakeTidemark}, whose lock guards them. */
 final class FakeCounters {
+  /** The IDs that a key or an item of a transaction covers, unless they come from a sequence. */
+  static final int KEPT_IDS_MAX = 100;
+
+  private static final int UUID_COUNTER_BITS = 12;
   private static final int SERIES_MAX = 1_000;
   private static final int NAME_LENGTH_MAX = 255;
 
-  /** Unless a test declares it, a namespace's first ID decides between the first two. */
+  /** Unless a test declares it, a namespace's first use decides between the first two. */
   enum Kind {
     PLAIN,
     PRINTED_SERIES,
@@ -43,16 +47,34 @@ final class FakeCounters {
     return kinds.get(namespace) == Kind.UNPRINTED_SERIES;
   }
 
-  boolean isTimestamp(String namespace) {
-    return kinds.get(namespace) == Kind.TIMESTAMP;
+  boolean isSequence(String namespace) {
+    return kinds.get(namespace) != Kind.TIMESTAMP && kinds.get(namespace) != Kind.UUID;
   }
 
-  /** Refuses a series that the namespace can't have, or the lack of one that it needs. */
-  void check(String namespace, String series) {
+  void checkDocuments(String namespace) {
+    if (isUnprinted(namespace)) {
+      throw FakeProblem.of(
+          422, "wrong_kind", "unprinted series have no refs, dates or transactions");
+    }
+  }
+
+  /** Checks an item of a transaction, and fixes the kind that its commit will find. */
+  void checkItem(FakeItem item) {
+    check(item.namespace(), item.series(), item.date());
+    checkDocuments(item.namespace());
+    if (item.count() > KEPT_IDS_MAX && !isSequence(item.namespace())) {
+      throw FakeProblem.of(
+          422, "rule_invalid", "an item has at most 100 IDs of " + item.namespace());
+    }
+    kinds.put(item.namespace(), kind(item.namespace(), item.series()));
+  }
+
+  /** Refuses a series or date that the namespace can't have, or the lack of its series. */
+  void check(String namespace, String series, String date) {
     switch (kind(namespace, series)) {
       case UNPRINTED_SERIES -> checkUnprinted(namespace, List.of(series));
       case PRINTED_SERIES -> {
-        if (!series.matches("[\\w.-]{1,64}")) {
+        if (!series.matches(FakeFields.LABEL)) {
           throw invalid(namespace + " needs a series of 1 to 64 of A-Z a-z 0-9 _ . -");
         }
       }
@@ -61,6 +83,9 @@ final class FakeCounters {
           throw invalid(namespace + " has no series");
         }
       }
+    }
+    if (!date.isEmpty() && !isSequence(namespace)) {
+      throw FakeProblem.of(422, "wrong_kind", namespace + " is not a sequence, so it has no dates");
     }
   }
 
@@ -83,15 +108,25 @@ final class FakeCounters {
     Kind kind = kind(namespace, series);
     kinds.put(namespace, kind);
     Line line = new Line(namespace, series);
-    long floor = kind == Kind.TIMESTAMP ? System.currentTimeMillis() << Timestamps.COUNTER_BITS : 0;
+    long floor =
+        switch (kind) {
+          case PLAIN, PRINTED_SERIES, UNPRINTED_SERIES -> 0;
+          case TIMESTAMP -> System.currentTimeMillis() << Timestamps.COUNTER_BITS;
+          case UUID -> System.currentTimeMillis() << UUID_COUNTER_BITS;
+        };
     long value = Math.max(floor, last.getOrDefault(line, 0L) + 1);
     last.put(line, value);
     deleted.remove(line);
     return switch (kind) {
       case PLAIN, UNPRINTED_SERIES, TIMESTAMP -> Long.toString(value);
       case PRINTED_SERIES -> series + "-" + value;
-      case UUID -> FakeRegister.uuid7();
+      case UUID -> uuid7(value);
     };
+  }
+
+  private static String uuid7(long value) {
+    long high = (value >> UUID_COUNTER_BITS << 16) | 0x7000 | (value & 0xfff);
+    return new UUID(high, UUID.randomUUID().getLeastSignificantBits()).toString();
   }
 
   List<String> nextInEach(String namespace, List<String> names) {
@@ -125,7 +160,8 @@ final class FakeCounters {
   }
 
   Object counter(String namespace) {
-    long next = last.getOrDefault(new Line(namespace, ""), 0L) + 1;
+    long beforeFirst = kinds.get(namespace) == Kind.TIMESTAMP ? -1 : 0;
+    long next = last.getOrDefault(new Line(namespace, ""), beforeFirst) + 1;
     return switch (kind(namespace, "")) {
       case PLAIN, TIMESTAMP -> Map.of("name", namespace, "next", Long.toString(next));
       case PRINTED_SERIES, UNPRINTED_SERIES, UUID -> Map.of("name", namespace);

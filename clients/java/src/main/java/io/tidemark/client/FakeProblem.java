@@ -12,8 +12,11 @@ final class FakeProblem {
     return of(422, "request_invalid", detail);
   }
 
-  static TidemarkException unsupported(Object what) {
+  static TidemarkException unsupported(Object feature) {
     return of(
-        400, "unsupported", "the fake doesn't support " + what + "; test this against a node");
+        400,
+        "unsupported",
+        "the fake doesn't support %s; test this against a real node, which `tidemark demo --nodes 1` starts (docs/guides/testing.md)"
+            .formatted(feature));
   }
 }

@@ -9,26 +9,79 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
-import java.util.UUID;
 import java.util.stream.Stream;
 
-/** The documents and idempotency records of {@link FakeTidemark}, whose lock guards them. */
+/**
+ * The documents and idempotency records of {@link FakeTidemark}, whose lock guards them. {@code
+ * pending} are the items of open transactions, whose corrections count already.
+ */
 final class FakeRegister {
   private static final int COUNT_MAX = 10_000;
-  private static final int KEYED_TIMESTAMPS_MAX = 100;
+  private static final int CORRECTIONS_MAX = 100;
+  private static final int PAGE_MAX = 1_000;
 
   private final FakeCounters counters;
   private final Map<String, Namespace> namespaces = new HashMap<>();
   private final Map<String, Replay> replays = new HashMap<>();
 
-  private record Replay(JsonObject request, List<String> ids) {}
+  private record Replay(FakeItem item, List<String> names, List<String> ids) {}
 
-  /** Holds documents in the form of their responses. */
   private static final class Namespace {
-    final Map<String, Map<String, Object>> byId = new LinkedHashMap<>();
-    final Map<String, Map<String, Object>> byRef = new HashMap<>();
+    final Map<String, Entry> byId = new LinkedHashMap<>();
+    final Map<String, Entry> byRef = new HashMap<>();
+  }
+
+  /** A document. Text that it lacks is empty. */
+  static final class Entry {
+    final String transaction;
+    private final String id;
+    private final String ref;
+    private final FakeItem item;
+    private final Instant issuedAt = Instant.now();
+    private final List<Entry> corrections = new ArrayList<>();
+    private String state = "issued";
+    private String reason = "";
+
+    private Entry(String id, FakeItem item, String ref, String transaction) {
+      this.id = id;
+      this.item = item;
+      this.ref = ref;
+      this.transaction = transaction;
+    }
+
+    boolean isCancelled() {
+      return state.equals("cancelled");
+    }
+
+    void cancel(String why) {
+      if (!isCancelled()) {
+        state = "cancelled";
+        reason = why;
+      }
+    }
+
+    private String date() {
+      return item.date().isEmpty()
+          ? LocalDate.ofInstant(issuedAt, ZoneOffset.UTC).toString()
+          : item.date();
+    }
+
+    Object json() {
+      Map<String, Object> json = new HashMap<>();
+      json.putAll(Map.of("id", id, "ref", ref, "transaction", transaction, "state", state));
+      json.putAll(Map.of("series", item.series(), "date", date(), "reason", reason));
+      json.put("issued_at", issuedAt.toString());
+      json.put("corrected_by", corrections.stream().map(each -> each.id).toList());
+      json.put(
+          "corrections",
+          corrections.stream().map(each -> Map.of("id", each.id, "state", each.state)).toList());
+      item.corrects().ifPresent(target -> json.put("corrects", target.id()));
+      item.corrects()
+          .filter(target -> !target.namespace().equals(item.namespace()))
+          .ifPresent(target -> json.put("corrects_namespace", target.namespace()));
+      return json;
+    }
   }
 
   FakeRegister(FakeCounters counters) {
@@ -39,175 +92,178 @@ final class FakeRegister {
     return namespaces.computeIfAbsent(name, _ -> new Namespace());
   }
 
-  private static String nameIn(JsonObject item) throws MalformedResponseException {
-    return item.optionalText("namespace").orElse("default");
-  }
-
-  static long count(JsonObject item) throws MalformedResponseException {
-    return item.fields().containsKey("count") ? item.number("count") : 1;
-  }
-
-  static String uuid7() {
-    UUID random = UUID.randomUUID();
-    long high =
-        (System.currentTimeMillis() << 16) | 0x7000 | (random.getMostSignificantBits() & 0xfff);
-    return new UUID(high, random.getLeastSignificantBits()).toString();
-  }
-
-  Object generate(JsonObject request, String key) throws MalformedResponseException {
-    if (request.fields().containsKey("ref")) {
-      return bind(request);
+  Object generate(JsonObject request, String key, List<FakeItem> pending)
+      throws MalformedResponseException {
+    FakeItem item = FakeItem.read(request, COUNT_MAX);
+    checkFormat(request);
+    if ("".equals(request.fields().get("series"))) {
+      throw FakeProblem.of(422, "series_invalid", "series must not be empty");
     }
-    if (key.isEmpty()) {
-      return Map.of("ids", issue(request));
+    if (FakeItem.has(request, "ref")) {
+      return bind(item, request.text("ref"), pending).json();
     }
-    Replay replay = replays.get(key);
-    if (replay == null) {
-      if (counters.isTimestamp(nameIn(request)) && count(request) > KEYED_TIMESTAMPS_MAX) {
-        throw FakeProblem.of(422, "not_repeatable", "a key covers up to 100 timestamps");
+    FakeFields.checkKey(key);
+    boolean listed = request.fields().get("series") instanceof List;
+    List<String> names = listed ? request.texts("series") : List.of();
+    Replay first = replays.get(key);
+    if (first == null) {
+      List<String> ids =
+          listed
+              ? counters.nextInEach(item.namespace(), names)
+              : issue(item, !key.isEmpty(), pending);
+      first = new Replay(item, names, ids);
+      if (!key.isEmpty()) {
+        replays.put(key, first);
       }
-      replay = new Replay(request, issue(request));
-      if (!counters.isUnprinted(nameIn(request))) {
-        add(request, replay.ids(), "");
-      }
-      replays.put(key, replay);
-    } else if (!replay.request().equals(request)) {
+    } else if (!first.item().equals(item) || !first.names().equals(names)) {
       throw FakeProblem.of(422, "idempotency_key_reused", "the key was used for another request");
     }
-    return Map.of("ids", replay.ids());
+    return Map.of("ids", first.ids());
   }
 
-  private List<String> issue(JsonObject request) throws MalformedResponseException {
-    if (request.fields().get("series") instanceof List) {
-      return counters.nextInEach(nameIn(request), request.texts("series"));
+  private static void checkFormat(JsonObject request) throws MalformedResponseException {
+    if (!FakeItem.has(request, "format")) {
+      return;
     }
-    check(request, !request.text("date").isEmpty() || !request.text("corrects").isEmpty());
-    return take(request);
-  }
-
-  private Object bind(JsonObject request) throws MalformedResponseException {
-    check(request, true);
-    String ref = request.text("ref");
-    if (ref.isEmpty() || count(request) != 1) {
-      throw FakeProblem.invalid("a ref must not be empty, and gets exactly one ID");
-    }
-    if (!namespace(nameIn(request)).byRef.containsKey(ref)) {
-      add(request, take(request), "");
-    }
-    Map<String, Object> document = byRef(nameIn(request), ref);
-    for (String field : List.of("series", "corrects")) {
-      boolean omitted = field.equals("corrects") && request.text(field).isEmpty();
-      if (!omitted && !request.text(field).equals(document.getOrDefault(field, ""))) {
-        throw FakeProblem.of(409, "ref_conflict", ref + " has a number with another " + field);
-      }
-    }
-    return document;
-  }
-
-  /** Refuses a request or an item of a transaction before it takes any number. */
-  void check(JsonObject item, boolean isDocument) throws MalformedResponseException {
-    counters.check(nameIn(item), item.text("series"));
-    if (isDocument && counters.isUnprinted(nameIn(item))) {
-      throw FakeProblem.of(
-          422, "wrong_kind", "unprinted series have no refs, dates or transactions");
-    }
-    if (counters.isTimestamp(nameIn(item)) && !item.text("date").isEmpty()) {
-      throw FakeProblem.of(422, "wrong_kind", "a timestamp has no date");
-    }
-    if (count(item) < 1 || count(item) > COUNT_MAX) {
-      throw FakeProblem.invalid("count must be an integer from 1 to " + COUNT_MAX);
-    }
-    if (!item.optionalText("format").orElse("uuid7").equals("uuid7")) {
-      throw FakeProblem.unsupported("the format " + item.text("format"));
-    }
-    if (!item.text("corrects").isEmpty()) {
-      corrected(item);
+    FakeFields.require(
+        Stream.of("ref", "date", "series", "corrects")
+            .noneMatch(field -> FakeItem.has(request, field)),
+        "a format has no ref, date, series or corrects; use a namespace");
+    if (!request.text("format").matches("uuid7?")) {
+      throw FakeProblem.unsupported("the format " + request.text("format"));
     }
   }
 
-  private Map<String, Object> corrected(JsonObject item) throws MalformedResponseException {
-    return byId(
-        item.optionalText("corrects_namespace").orElse(nameIn(item)), item.text("corrects"));
-  }
-
-  List<String> take(JsonObject item) throws MalformedResponseException {
-    String name = nameIn(item);
-    List<String> ids = new ArrayList<>();
-    while (ids.size() < count(item)) {
-      ids.add(counters.next(name, item.text("series")));
+  private List<String> issue(FakeItem item, boolean keyed, List<FakeItem> pending) {
+    checkCorrects(item, pending);
+    if (!item.date().isEmpty() || item.corrects().isPresent()) {
+      counters.checkDocuments(item.namespace());
+    }
+    boolean sequence = counters.isSequence(item.namespace());
+    // As in a gapless sequence, the numbers for a key are documents.
+    boolean recorded = keyed && sequence && !counters.isUnprinted(item.namespace());
+    FakeFields.require(
+        recorded || item.corrects().isEmpty(),
+        "corrects needs a ref, or an idempotency key in a sequence");
+    counters.check(item.namespace(), item.series(), item.date());
+    if (keyed && !sequence && item.count() > FakeCounters.KEPT_IDS_MAX) {
+      throw FakeProblem.of(422, "not_repeatable", "a key covers up to 100 IDs of this kind");
+    }
+    List<String> ids = take(item);
+    if (recorded) {
+      ids.forEach(id -> add(id, item, "", ""));
     }
     return ids;
   }
 
-  /** Records a document for each ID. {@code transaction} is empty if there is none. */
-  void add(JsonObject item, List<String> ids, String transaction)
-      throws MalformedResponseException {
-    Namespace namespace = namespace(nameIn(item));
-    for (String id : ids) {
-      Map<String, Object> document = new HashMap<>(item.fields());
-      document.putAll(Map.of("id", id, "state", "issued", "transaction", transaction));
-      document.put("issued_at", Instant.now().toString());
-      document.putIfAbsent("date", LocalDate.now(ZoneOffset.UTC).toString());
-      namespace.byId.put(id, document);
-      item.optionalText("ref").ifPresent(ref -> namespace.byRef.put(ref, document));
+  private Entry bind(FakeItem item, String ref, List<FakeItem> pending) {
+    FakeFields.require(
+        !ref.isEmpty() && item.count() == 1, "a ref must not be empty, and gets exactly one ID");
+    counters.checkDocuments(item.namespace());
+    counters.check(item.namespace(), item.series(), item.date());
+    if (!namespace(item.namespace()).byRef.containsKey(ref)) {
+      checkCorrects(item, pending);
+      add(take(item).getFirst(), item, ref, "");
     }
-    if (!item.text("corrects").isEmpty()) {
-      Map<String, Object> original = corrected(item);
-      List<String> corrections = new ArrayList<>(new JsonObject(original).texts("corrected_by"));
-      corrections.addAll(ids);
-      original.put("corrected_by", corrections);
+    Entry document = byRef(item.namespace(), ref);
+    if (!item.repeats(document.item)) {
+      throw FakeProblem.of(409, "ref_conflict", ref + " has another series or corrects another ID");
+    }
+    return document;
+  }
+
+  void checkCorrects(FakeItem item, List<FakeItem> pending) {
+    if (item.corrects().isEmpty()) {
+      return;
+    }
+    FakeItem.Target target = item.corrects().get();
+    long known =
+        byId(target.namespace(), target.id()).corrections.size()
+            + pending.stream()
+                .filter(each -> each.corrects().equals(item.corrects()))
+                .mapToLong(FakeItem::count)
+                .sum();
+    if (known + item.count() > CORRECTIONS_MAX) {
+      throw FakeProblem.of(
+          429,
+          "limit_reached",
+          "%s can have %d corrections, and has %d".formatted(target.id(), CORRECTIONS_MAX, known));
     }
   }
 
-  Map<String, Object> byRef(String name, String ref) {
+  List<String> take(FakeItem item) {
+    return Stream.generate(() -> counters.next(item.namespace(), item.series()))
+        .limit(item.count())
+        .toList();
+  }
+
+  /** Records a document. {@code ref} and {@code transaction} are empty if it has none. */
+  void add(String id, FakeItem item, String ref, String transaction) {
+    Entry document = new Entry(id, item, ref, transaction);
+    namespace(item.namespace()).byId.put(id, document);
+    if (!ref.isEmpty()) {
+      namespace(item.namespace()).byRef.put(ref, document);
+    }
+    item.corrects()
+        .ifPresent(target -> byId(target.namespace(), target.id()).corrections.add(document));
+  }
+
+  Entry byRef(String name, String ref) {
     return Optional.ofNullable(namespace(name).byRef.get(ref))
         .orElseThrow(() -> FakeProblem.of(404, "ref_not_found", ref + " has no number"));
   }
 
-  Map<String, Object> byId(String name, String id) {
+  Entry byId(String name, String id) {
     return Optional.ofNullable(namespace(name).byId.get(id))
         .orElseThrow(
             () -> FakeProblem.of(404, "document_not_found", "no document has the ID " + id));
   }
 
-  static Object cancel(Map<String, Object> document, String reason) {
-    document.put("state", "cancelled");
-    document.putIfAbsent("reason", reason);
-    return document;
-  }
-
   /** A page token is the ID to start at, so that changes between pages skip nothing. */
   Object page(String name, Map<String, String> query) {
-    if (query.containsKey("period")) {
-      throw FakeProblem.unsupported("periods");
-    }
-    int limit = Integer.parseInt(query.getOrDefault("limit", "1000"));
-    if (limit < 1) {
-      throw FakeProblem.invalid("limit must be at least 1");
-    }
+    long limit =
+        FakeFields.inRange("limit", Long.parseLong(query.getOrDefault("limit", "100")), PAGE_MAX);
+    checkFilter(name, query);
     List<String> ids = new ArrayList<>(namespace(name).byId.keySet());
     if (query.containsKey("order")) {
       Collections.reverse(ids);
     }
-    int start = Math.max(0, ids.indexOf(query.getOrDefault("page_token", "")));
+    int start = query.containsKey("page_token") ? ids.indexOf(query.get("page_token")) : 0;
+    if (start < 0) {
+      throw FakeProblem.of(422, "page_token_invalid", "that is not a page token of this list");
+    }
     List<Object> page = new ArrayList<>();
     for (String id : ids.subList(start, ids.size())) {
       if (page.size() == limit) {
         return Map.of("documents", page, "next_page_token", id);
       }
       if (matches(byId(name, id), query)) {
-        page.add(byId(name, id));
+        page.add(byId(name, id).json());
       }
     }
     return Map.of("documents", page);
   }
 
-  private static boolean matches(Map<String, Object> document, Map<String, String> query) {
-    String date = String.valueOf(document.get("date"));
+  private void checkFilter(String name, Map<String, String> query) {
+    FakeFields.checkForm("state", query.getOrDefault("state", "issued"), "issued|cancelled");
+    String from = query.getOrDefault("from", "");
+    FakeFields.require(
+        from.compareTo(query.getOrDefault("to", from)) <= 0, "to must not be earlier than from");
+    if (query.containsKey("period")) {
+      throw FakeProblem.unsupported("periods");
+    }
+    if (query.containsKey("series")) {
+      counters.checkDocuments(name);
+      counters.check(name, query.get("series"), "");
+    }
+  }
+
+  private static boolean matches(Entry document, Map<String, String> query) {
+    String date = document.date();
+    String series = document.item.series();
     return date.compareTo(query.getOrDefault("from", date)) >= 0
         && date.compareTo(query.getOrDefault("to", date)) <= 0
-        && Stream.of("state", "series")
-            .filter(query::containsKey)
-            .allMatch(field -> Objects.equals(query.get(field), document.get(field)));
+        && query.getOrDefault("state", document.state).equals(document.state)
+        && query.getOrDefault("series", series).equals(series);
   }
 }

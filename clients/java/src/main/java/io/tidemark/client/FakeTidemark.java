@@ -26,7 +26,7 @@ import java.util.stream.Stream;
 public final class FakeTidemark {
   private final FakeCounters counters = new FakeCounters();
   private final FakeRegister register = new FakeRegister(counters);
-  private final FakeTransactions transactions = new FakeTransactions(register);
+  private final FakeTransactions transactions = new FakeTransactions(counters, register);
   private final Map<String, Grant> leases = new HashMap<>();
   private long lastToken;
 
@@ -85,7 +85,9 @@ public final class FakeTidemark {
   }
 
   private static ClientResponse refusal(TidemarkException problem) {
-    String body = Json.write(Map.of("code", problem.code(), "detail", problem.detail()));
+    String body =
+        Json.write(
+            Map.of("code", problem.code(), "detail", problem.detail(), "outcome", "refused"));
     return new ClientResponse(problem.status(), body, "", "");
   }
 
@@ -95,31 +97,46 @@ public final class FakeTidemark {
         Stream.of(uri.getRawPath().split("/", -1)).skip(2).map(FakeTidemark::decode).toList();
     String name = path.size() > 1 ? path.get(1) : "";
     JsonObject body = JsonObject.parse(call.body().isEmpty() ? "{}" : call.body());
+    FakeFields.checkBody(body);
+    if (name.contains("/")) {
+      throw FakeProblem.of(404, "path_not_found", "a name can't contain a slash");
+    }
+    if (!name.isEmpty()) {
+      boolean isId = path.getFirst().equals("transactions");
+      FakeFields.checkForm("the name", name, isId ? FakeFields.LABEL : FakeFields.NAME);
+    }
+    String reason = body.text("reason");
     String route =
         uri.getRawPath()
             .replaceFirst("^(/v1/\\w+)/[^/]+", "$1/*")
             .replaceFirst("/refs/[^/]+", "/refs/*");
     return switch (call.method() + " " + route) {
-      case "POST /v1/generate" -> register.generate(body, call.idempotencyKey());
+      case "POST /v1/generate" ->
+          register.generate(body, call.idempotencyKey(), transactions.pending());
       case "GET /v1/namespaces/*" -> counters.rule(name);
       case "GET /v1/namespaces/*/counter" -> counters.counter(name);
       case "POST /v1/namespaces/*/series/read" -> counters.read(name, body.texts("series"));
       case "POST /v1/namespaces/*/series/delete" -> counters.delete(name, body.texts("series"));
-      case "GET /v1/namespaces/*/refs/*" -> register.byRef(name, path.get(3));
+      case "GET /v1/namespaces/*/refs/*" -> register.byRef(name, path.get(3)).json();
       case "POST /v1/namespaces/*/refs/*/cancel" ->
-          FakeRegister.cancel(register.byRef(name, path.get(3)), body.text("reason"));
+          transactions.cancelDocument(register.byRef(name, path.get(3)), reason);
       case "POST /v1/namespaces/*/documents/cancel" ->
-          FakeRegister.cancel(register.byId(name, body.text("id")), body.text("reason"));
+          transactions.cancelDocument(
+              register.byId(name, FakeFields.printedId("id", body.text("id"))), reason);
       case "GET /v1/namespaces/*/documents" -> register.page(name, query(uri));
       case "POST /v1/transactions" -> transactions.openUnnamed(call.idempotencyKey(), body);
       case "PUT /v1/transactions/*" -> transactions.open(name, body);
       case "GET /v1/transactions/*" -> transactions.status(name);
       case "POST /v1/transactions/*/commit" -> transactions.commit(name, body);
       case "POST /v1/transactions/*/void" -> transactions.abort(name, body, call.unlessShared());
-      case "POST /v1/transactions/*/cancel" -> transactions.cancel(name, body);
+      case "POST /v1/transactions/*/cancel" -> transactions.cancel(name, reason);
       case "POST /v1/transactions/*/compensations" -> transactions.addCompensation(name, body);
       case "PUT /v1/leases/*" -> acquire(name, body);
       case "DELETE /v1/leases/*" -> release(name, query(uri).getOrDefault("token", ""));
+      case "POST /v1/ids/*" -> throw FakeProblem.unsupported("decoding");
+      case "POST /v1/namespaces/*/documents/import" -> throw FakeProblem.unsupported("imports");
+      case "POST /v1/namespaces/*/continue" -> throw FakeProblem.unsupported("continueAfter");
+      case "POST /v1/namespaces/*/resume" -> throw FakeProblem.unsupported("resume");
       default -> throw FakeProblem.unsupported(call);
     };
   }
@@ -128,17 +145,20 @@ public final class FakeTidemark {
     return URLDecoder.decode(text, StandardCharsets.UTF_8);
   }
 
+  /** A node ignores empty parameters. */
   private static Map<String, String> query(URI uri) {
     Map<String, String> parameters = new HashMap<>();
     for (String parameter : uri.getRawQuery().split("&", -1)) {
       String[] parts = parameter.split("=", 2);
-      parameters.put(parts[0], decode(parts[1]));
+      if (!parts[1].isEmpty()) {
+        parameters.put(parts[0], decode(parts[1]));
+      }
     }
     return parameters;
   }
 
   private Object acquire(String name, JsonObject body) throws MalformedResponseException {
-    Duration ttl = FakeTransactions.timeToLive(body);
+    Duration ttl = FakeFields.timeToLive(body, 1);
     Instant now = Instant.now();
     leases.values().removeIf(grant -> grant.expiresAt().isBefore(now));
     Grant held = leases.get(name);

@@ -10,17 +10,23 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.UUID;
+import java.util.stream.IntStream;
 
 /** The transactions of {@link FakeTidemark}, whose lock guards them. */
 final class FakeTransactions {
   private static final int ITEMS_MAX = 16;
+  private static final int COUNT_MAX = 1_000;
+  private static final int COMPENSATIONS_MAX = 16;
+  private static final int TTL_DAYS_MAX = 30;
 
+  private final FakeCounters counters;
   private final FakeRegister register;
   private final Map<String, Attempt> latest = new HashMap<>();
   private final Map<String, String> idsByKey = new HashMap<>();
   private long lastAttempt;
 
-  private record Item(JsonObject request, List<String> ids) {}
+  private record Item(FakeItem request, List<String> ids) {}
 
   private static final class Attempt {
     final String id;
@@ -28,7 +34,7 @@ final class FakeTransactions {
     /** Empty if the transaction was voided before it was opened. */
     final String number;
 
-    final JsonObject request;
+    final String ref;
     final Instant expiresAt;
     final List<Item> items = new ArrayList<>();
     final Map<Compensation, String> compensations = new LinkedHashMap<>();
@@ -37,11 +43,17 @@ final class FakeTransactions {
     boolean shared;
     boolean reopened;
 
-    Attempt(String id, String number, JsonObject request) throws MalformedResponseException {
+    Attempt(String id, String number, String ref, Duration timeToLive) {
       this.id = id;
       this.number = number;
-      this.request = request;
-      this.expiresAt = Instant.now().plus(timeToLive(request));
+      this.ref = ref;
+      this.expiresAt = Instant.now().plus(timeToLive);
+    }
+
+    void expireIfOverdue() {
+      if (state == State.OPEN && expiresAt.isBefore(Instant.now())) {
+        state = State.EXPIRED;
+      }
     }
 
     void require(State... allowed) {
@@ -50,27 +62,44 @@ final class FakeTransactions {
       }
     }
 
-    Object json() throws MalformedResponseException {
+    Object json() {
       List<Object> reserved = new ArrayList<>();
       for (Item item : items) {
-        Map<String, Object> fields = new HashMap<>(item.request().fields());
-        fields.putAll(Map.of("count", FakeRegister.count(item.request()), "ids", item.ids()));
-        reserved.add(fields);
+        FakeItem request = item.request();
+        reserved.add(
+            Map.of(
+                "namespace",
+                request.namespace(),
+                "count",
+                request.count(),
+                "series",
+                request.series(),
+                "date",
+                request.date(),
+                "ids",
+                item.ids()));
       }
-      Map<String, Object> json = new HashMap<>(request.fields());
-      json.putAll(Map.of("id", id, "attempt", number, "reason", reason, "reserved", reserved));
+      Map<String, Object> json = new HashMap<>();
+      json.putAll(Map.of("id", id, "attempt", number, "ref", ref, "reason", reason));
+      json.put("reserved", reserved);
       json.put("state", state.name().toLowerCase(Locale.ROOT));
-      json.put("expires_at", expiresAt.toString());
+      json.put("expires_at", state == State.OPEN ? expiresAt.toString() : Json.NULL);
       return json;
     }
   }
 
-  FakeTransactions(FakeRegister register) {
+  FakeTransactions(FakeCounters counters, FakeRegister register) {
+    this.counters = counters;
     this.register = register;
   }
 
-  static Duration timeToLive(JsonObject request) throws MalformedResponseException {
-    return Duration.parse("PT" + request.optionalText("ttl").orElse("15m"));
+  /** Returns the items of all open transactions. */
+  List<FakeItem> pending() {
+    latest.values().forEach(Attempt::expireIfOverdue);
+    return latest.values().stream()
+        .filter(attempt -> attempt.state == State.OPEN)
+        .flatMap(attempt -> attempt.items.stream().map(Item::request))
+        .toList();
   }
 
   private static TidemarkException ended(String id, String how) {
@@ -82,9 +111,7 @@ final class FakeTransactions {
     if (attempt == null) {
       throw FakeProblem.of(404, "transaction_not_found", "there is no transaction " + id);
     }
-    if (attempt.state == State.OPEN && attempt.expiresAt.isBefore(Instant.now())) {
-      attempt.state = State.EXPIRED;
-    }
+    attempt.expireIfOverdue();
     return attempt;
   }
 
@@ -98,65 +125,66 @@ final class FakeTransactions {
     return attempt;
   }
 
-  Object status(String id) throws MalformedResponseException {
+  Object status(String id) {
     return find(id).json();
   }
 
   Object openUnnamed(String key, JsonObject request) throws MalformedResponseException {
-    String fresh = FakeRegister.uuid7();
+    FakeFields.checkKey(key);
+    String fresh = UUID.randomUUID().toString();
     return open(key.isEmpty() ? fresh : idsByKey.computeIfAbsent(key, _ -> fresh), request);
   }
 
   Object open(String id, JsonObject request) throws MalformedResponseException {
-    if (!id.matches("[\\w.-]{1,64}")) {
-      throw FakeProblem.invalid("an id has 1 to 64 letters, digits, dots, dashes or underscores");
-    }
+    Duration timeToLive = FakeFields.timeToLive(request, TTL_DAYS_MAX);
+    List<FakeItem> items = readItems(request.objects("reserve"));
+    items.forEach(counters::checkItem);
     if (latest.containsKey(id) && find(id).state != State.EXPIRED) {
-      return join(find(id), request);
+      return join(find(id), items, request.text("ref"));
     }
-    if (request.objects("reserve").size() > ITEMS_MAX) {
-      throw FakeProblem.invalid("a transaction has at most " + ITEMS_MAX + " items");
+    List<FakeItem> pending = new ArrayList<>(pending());
+    for (FakeItem item : items) {
+      register.checkCorrects(item, pending);
+      pending.add(item);
     }
-    for (JsonObject item : request.objects("reserve")) {
-      register.check(item, true);
-    }
-    Attempt attempt = new Attempt(id, Long.toString(++lastAttempt), request);
-    for (JsonObject item : request.objects("reserve")) {
-      boolean atOnce = item.text("number_at").equals("reserve");
-      attempt.items.add(new Item(item, atOnce ? register.take(item) : new ArrayList<>()));
+    Attempt attempt =
+        new Attempt(id, Long.toString(++lastAttempt), request.text("ref"), timeToLive);
+    for (FakeItem item : items) {
+      attempt.items.add(new Item(item, item.early() ? register.take(item) : new ArrayList<>()));
     }
     attempt.reopened = latest.put(id, attempt) != null;
     return attempt.json();
   }
 
-  private static Object join(Attempt attempt, JsonObject request)
+  private static List<FakeItem> readItems(List<JsonObject> reserve)
       throws MalformedResponseException {
+    FakeFields.require(
+        reserve.size() <= ITEMS_MAX, "a transaction has at most " + ITEMS_MAX + " items");
+    List<FakeItem> items = new ArrayList<>();
+    for (JsonObject item : reserve) {
+      if (FakeItem.has(item, "series")) {
+        FakeFields.checkForm("series", item.text("series"), FakeFields.LABEL);
+      }
+      items.add(FakeItem.read(item, COUNT_MAX));
+    }
+    return items;
+  }
+
+  private static Object join(Attempt attempt, List<FakeItem> items, String ref) {
     if (attempt.number.isEmpty()) {
       throw ended(attempt.id, "was voided before it was opened");
     }
-    if (!repeats(attempt.request.objects("reserve"), request.objects("reserve"))) {
+    boolean same =
+        ref.equals(attempt.ref)
+            && items.size() == attempt.items.size()
+            && IntStream.range(0, items.size())
+                .allMatch(i -> items.get(i).repeats(attempt.items.get(i).request()));
+    if (!same) {
       throw FakeProblem.of(
-          422, "idempotency_key_reused", attempt.id + " was opened with other items");
+          422, "idempotency_key_reused", attempt.id + " has other items or another ref");
     }
     attempt.shared = true;
     return attempt.json();
-  }
-
-  /** A retry may have other dates, and may leave out what a document corrects. */
-  private static boolean repeats(List<JsonObject> first, List<JsonObject> retry) {
-    boolean same = first.size() == retry.size();
-    for (int i = 0; same && i < first.size(); i++) {
-      Map<String, Object> before = new HashMap<>(first.get(i).fields());
-      Map<String, Object> after = new HashMap<>(retry.get(i).fields());
-      before.remove("date");
-      after.remove("date");
-      if (!after.containsKey("corrects")) {
-        before.remove("corrects");
-        before.remove("corrects_namespace");
-      }
-      same = before.equals(after);
-    }
-    return same;
   }
 
   Object commit(String id, JsonObject request) throws MalformedResponseException {
@@ -167,7 +195,7 @@ final class FakeTransactions {
         if (item.ids().isEmpty()) {
           item.ids().addAll(register.take(item.request()));
         }
-        register.add(item.request(), item.ids(), id);
+        item.ids().forEach(each -> register.add(each, item.request(), "", id));
       }
       attempt.state = State.COMMITTED;
     }
@@ -177,7 +205,7 @@ final class FakeTransactions {
   Object abort(String id, JsonObject request, boolean unlessShared)
       throws MalformedResponseException {
     if (request.text("attempt").isEmpty()) {
-      latest.putIfAbsent(id, new Attempt(id, "", request));
+      latest.putIfAbsent(id, new Attempt(id, "", "", Duration.ZERO));
     }
     Attempt attempt = findOwn(id, request);
     attempt.require(State.OPEN, State.EXPIRED, State.VOIDED);
@@ -188,26 +216,42 @@ final class FakeTransactions {
     return attempt.json();
   }
 
-  Object cancel(String id, JsonObject request) throws MalformedResponseException {
+  Object cancel(String id, String reason) {
     Attempt attempt = find(id);
     attempt.require(State.COMMITTED, State.CANCELLED);
     if (attempt.state == State.COMMITTED) {
       attempt.state = State.CANCELLED;
-      attempt.reason = request.text("reason");
+      attempt.reason = reason;
       for (Item item : attempt.items) {
-        String namespace = item.request().text("namespace");
-        item.ids()
-            .forEach(each -> FakeRegister.cancel(register.byId(namespace, each), attempt.reason));
+        item.ids().forEach(each -> register.byId(item.request().namespace(), each).cancel(reason));
       }
     }
     return attempt.json();
   }
 
+  Object cancelDocument(FakeRegister.Entry document, String reason) {
+    String id = document.transaction;
+    if (!id.isEmpty() && !document.isCancelled()) {
+      if (find(id).items.stream().mapToInt(item -> item.ids().size()).sum() > 1) {
+        throw FakeProblem.of(409, "part_of_transaction", "cancel transaction " + id + " instead");
+      }
+      cancel(id, reason);
+    }
+    document.cancel(reason);
+    return document.json();
+  }
+
   Object addCompensation(String id, JsonObject request) throws MalformedResponseException {
+    Compensation added = new Compensation(request.text("url"), request.text("body"));
+    FakeFields.checkCompensation(added.url(), added.body());
     Attempt attempt = findOwn(id, request);
     attempt.require(State.OPEN);
-    Compensation added = new Compensation(request.text("url"), request.text("body"));
-    return Map.of("id", attempt.compensations.computeIfAbsent(added, _ -> FakeRegister.uuid7()));
+    Map<Compensation, String> ids = attempt.compensations;
+    if (ids.size() == COMPENSATIONS_MAX && !ids.containsKey(added)) {
+      throw FakeProblem.of(
+          429, "limit_reached", "a transaction has up to " + COMPENSATIONS_MAX + " compensations");
+    }
+    return Map.of("id", ids.computeIfAbsent(added, _ -> "cp_" + UUID.randomUUID()));
   }
 
   List<Compensation> compensations(String id) {

@@ -63,6 +63,8 @@ final class ConformanceDriver {
     String namespace = request.text("namespace");
     String name = request.text("name");
     String ref = request.text("ref");
+    String id = request.text("id");
+    String reason = request.text("reason");
     return switch (request.text("op")) {
       case "connect" -> connect(request);
       case "generate" -> client().generate(idRequest(request));
@@ -83,15 +85,26 @@ final class ConformanceDriver {
         yield Json.NULL;
       }
       case "peek" -> client().peek(namespace);
-      case "time_of" -> Timestamps.timeOf(request.text("id")).toEpochMilli();
+      case "time_of" -> Timestamps.timeOf(id).toEpochMilli();
       case "prefetch" -> prefetch(request);
       case "transaction" -> json(transaction(request));
       case "get_transaction" ->
-          client().transaction(request.text("id")).map(ConformanceDriver::json).orElse(Json.NULL);
+          client().transaction(id).map(ConformanceDriver::json).orElse(Json.NULL);
+      case "commit_transaction" -> json(client().commit(id));
+      case "void_transaction" -> json(client().voidTransaction(id, reason));
+      case "cancel_transaction" -> json(client().cancel(id, reason));
       case "find_document" ->
           client().documents(namespace).find(ref).map(ConformanceDriver::json).orElse(Json.NULL);
-      case "cancel_document" ->
-          json(client().documents(namespace).cancel(ref, request.text("reason")));
+      case "cancel_document" -> {
+        Documents documents = client().documents(namespace);
+        yield json(id.isEmpty() ? documents.cancel(ref, reason) : documents.cancelById(id, reason));
+      }
+      case "decode" -> discarding(() -> client().decode(id, namespace));
+      case "import_document" ->
+          discarding(
+              () -> client().documents(namespace).importAll(List.of(ImportedDocument.of(id))));
+      case "continue_after" -> discarding(() -> client().documents(namespace).continueAfter(id));
+      case "resume" -> discarding(() -> client().documents(namespace).resume(List.of(id)));
       case "list_documents" -> list(request);
       case "acquire_lease" -> {
         Lease lease = client().lease(name, Duration.ofSeconds(request.number("ttl_s")));
@@ -110,6 +123,11 @@ final class ConformanceDriver {
                   request.text("body").getBytes(UTF_8));
       default -> throw new IllegalStateException("unknown op: " + request.text("op"));
     };
+  }
+
+  private static Object discarding(Runnable call) {
+    call.run();
+    return Json.NULL;
   }
 
   private TidemarkClient client() {
@@ -163,7 +181,11 @@ final class ConformanceDriver {
   }
 
   private static IdRequest idRequest(JsonObject request) throws MalformedResponseException {
-    IdRequest ids = IdRequest.of(request.text("namespace"));
+    IdRequest ids =
+        request
+            .optionalText("format")
+            .map(IdRequest::ofFormat)
+            .orElse(IdRequest.of(request.text("namespace")));
     for (String field : request.fields().keySet()) {
       ids =
           switch (field) {
@@ -223,10 +245,32 @@ final class ConformanceDriver {
       String date = request.text("date");
       order = order.item(date.isEmpty() ? numbers : numbers.date(LocalDate.parse(date)));
     }
+    for (JsonObject item : request.objects("items")) {
+      order = order.item(item(item));
+    }
+    if (!request.text("ref").isEmpty()) {
+      order = order.ref(request.text("ref"));
+    }
     if (request.number("ttl_s") > 0) {
       order = order.timeToLive(Duration.ofSeconds(request.number("ttl_s")));
     }
     return client().inTransaction(order, opened -> body(opened, request.objects("compensations")));
+  }
+
+  private static TransactionRequest.Item item(JsonObject json) throws MalformedResponseException {
+    var item = TransactionRequest.Item.of(json.text("namespace"));
+    for (String field : json.fields().keySet()) {
+      item =
+          switch (field) {
+            case "count" -> item.count((int) json.number(field));
+            case "number_at" -> item.atOnce();
+            case "series" -> item.series(json.text(field));
+            case "date" -> item.date(LocalDate.parse(json.text(field)));
+            case "corrects" -> item.corrects(json.text(field));
+            default -> item;
+          };
+    }
+    return item;
   }
 
   private void body(Transaction opened, List<JsonObject> compensations) throws Exception {
@@ -245,9 +289,19 @@ final class ConformanceDriver {
   }
 
   private List<Object> list(JsonObject request) throws MalformedResponseException {
-    DocumentFilter all = DocumentFilter.all().pageSize((int) request.number("page_size"));
-    DocumentFilter filter =
-        request.optionalText("state").map(Document.State::of).map(all::state).orElse(all);
+    DocumentFilter filter = DocumentFilter.all();
+    for (String field : request.fields().keySet()) {
+      filter =
+          switch (field) {
+            case "page_size" -> filter.pageSize((int) request.number(field));
+            case "state" -> filter.state(Document.State.of(request.text(field)));
+            case "series" -> filter.series(request.text(field));
+            case "period" -> filter.period(request.text(field));
+            case "from" -> filter.from(LocalDate.parse(request.text(field)));
+            case "to" -> filter.to(LocalDate.parse(request.text(field)));
+            default -> filter;
+          };
+    }
     List<Object> documents = new ArrayList<>();
     for (Document document : client().documents(request.text("namespace")).list(filter)) {
       documents.add(json(document));
@@ -261,15 +315,35 @@ final class ConformanceDriver {
 
   private static Object json(Transaction transaction) {
     List<String> ids = transaction.numbers().stream().flatMap(item -> item.ids().stream()).toList();
-    return Map.of("id", transaction.id(), "state", word(transaction.state()), "ids", ids);
+    return Map.of(
+        "id",
+        transaction.id(),
+        "state",
+        word(transaction.state()),
+        "ids",
+        ids,
+        "reason",
+        transaction.reason(),
+        "expires",
+        transaction.expiresAt().isPresent());
   }
 
   private static Object json(Document document) {
     return Map.of(
-        "id", document.id(),
-        "ref", document.ref().orElse(""),
-        "state", word(document.state()),
-        "corrects", document.corrects().orElse(""));
+        "id",
+        document.id(),
+        "ref",
+        document.ref().orElse(""),
+        "state",
+        word(document.state()),
+        "reason",
+        document.reason().orElse(""),
+        "corrects",
+        document.corrects().orElse(""),
+        "corrects_namespace",
+        document.correctsNamespace().orElse(""),
+        "corrected_by",
+        document.correctedBy());
   }
 
   private static String word(Enum<?> constant) {

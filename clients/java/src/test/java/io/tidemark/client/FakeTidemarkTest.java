@@ -49,13 +49,17 @@ final class FakeTidemarkTest {
   }
 
   @Test
-  void aTransactionHasAtMostSixteenItems() {
-    TransactionRequest order = TransactionRequest.named("a");
-    for (int i = 0; i < 17; i++) {
-      order = order.numbers("n" + i, 1);
-    }
-    TransactionRequest tooLarge = order;
-    assertEquals("request_invalid", code(() -> client.reserve(tooLarge)));
+  void aCancelledCorrectionIsMarkedAtItsOriginal() {
+    client.generateFor("invoices", "sale");
+    client.generate(IdRequest.of("invoices").ref("refund").corrects(null, "1").series(null));
+    invoices.cancel("refund", "");
+
+    assertEquals(List.of("2"), invoices.find("sale").orElseThrow().cancelledCorrections());
+  }
+
+  @Test
+  void anUnknownPageTokenIsRefused() {
+    assertEquals("page_token_invalid", code(() -> invoices.page(DocumentFilter.all(), "x")));
   }
 
   @Test
