@@ -118,6 +118,9 @@ final class YamlReader {
     if (problem.contains("TAB")) {
       return new MalformedException(found, "YAML doesn't allow a tab here; use spaces");
     }
+    if (problem.contains("character '`'")) {
+      return new MalformedException(found, "YAML can't begin a value with `; remove or quote it");
+    }
     if (problem.contains("end of stream") || problem.contains("<stream end>")) {
       return new MalformedException(began, "a quote or a bracket opens here, and never closes");
     }

@@ -53,20 +53,38 @@ public final class NamespaceService {
       JobThread scans,
       NodeLimits limits,
       InstantSource wall) {
+    this(commands, peers, state, scans, limits, wall, new ConditionalChanges(state.ungated()));
+  }
+
+  private NamespaceService(
+      ClientCommands commands,
+      Peers peers,
+      ClusterState state,
+      JobThread scans,
+      NodeLimits limits,
+      InstantSource wall,
+      ConditionalChanges changes) {
     this.commands = commands;
     this.peers = peers;
     this.state = state;
     this.limits = limits;
     this.wall = wall;
     this.closings = new ClosingCheck(state, scans);
-    this.changes = new ConditionalChanges(state.ungated());
+    this.changes = changes;
   }
 
   /** Returns a service for dry runs that take another command as made. */
   public NamespaceService assuming(Assumption assumption) {
     ClusterState assumed = commands.assume(state, List.of(assumption));
+    // Each read of that state tries the command again, so only the decision uses it.
     return new NamespaceService(
-        commands.tryingOn(assumed), peers, assumed, closings.scans(), limits, wall);
+        commands.tryingOn(assumed),
+        peers,
+        state,
+        closings.scans(),
+        limits,
+        wall,
+        new ConditionalChanges(assumed.ungated()));
   }
 
   /**
