@@ -4,6 +4,8 @@ import io.tidemark.server.Member;
 import io.tidemark.server.command.ExitCode;
 import io.tidemark.tools.client.ClientOptions.Output;
 import io.tidemark.tools.client.Failure;
+import io.tidemark.tools.definitions.DefinitionsException;
+import io.tidemark.tools.definitions.DefinitionsFile;
 import io.tidemark.tools.output.CommandOutput;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -34,7 +36,7 @@ import picocli.CommandLine.Spec;
       "  tidemark demo",
       "  tidemark demo --sample-data --access",
       "  tidemark demo --nodes 5 --data-dir ./demo --http-port 9080",
-      "  tidemark demo --nodes 1 --http-port 0 --redis-port 0 -o json"
+      "  tidemark demo --nodes 1 --http-port 0 --redis-port 0 --apply ids.yaml -o json"
     })
 public final class DemoCommand implements Callable<Integer> {
   private static final int RAFT_PORT_DEFAULT = 7400;
@@ -90,6 +92,12 @@ public final class DemoCommand implements Callable<Integer> {
   private boolean access;
 
   @Option(
+      names = "--apply",
+      paramLabel = "FILE",
+      description = "First apply this file of definitions, without a confirmation.")
+  private @Nullable Path definitionsFile;
+
+  @Option(
       names = {"-o", "--output"},
       paramLabel = "FORMAT",
       description =
@@ -111,16 +119,26 @@ public final class DemoCommand implements Callable<Integer> {
     if (!taken.isEmpty()) {
       return CommandOutput.fail(spec, new Failure(ExitCode.FAILED, taken));
     }
+    DefinitionsFile definitions;
+    try {
+      definitions = definitionsFile == null ? null : DefinitionsFile.read(definitionsFile);
+    } catch (DefinitionsException e) {
+      return CommandOutput.fail(spec, e.failure());
+    }
     DemoScreen screen =
         new DemoScreen(
             spec.commandLine().getOut(), spec.commandLine().getErr(), output == Output.JSON);
     return nodes == 1
-        ? new SingleNodeRun(start, screen, access, System::nanoTime)
+        ? new SingleNodeRun(
+                start,
+                screen,
+                node -> new DemoSetup(List.of(node), access, definitions, null),
+                System::nanoTime)
             .run(ports, dataDir, environment)
-        : runCluster(ports, screen);
+        : runCluster(ports, screen, definitions);
   }
 
-  private int runCluster(DemoPorts ports, DemoScreen screen)
+  private int runCluster(DemoPorts ports, DemoScreen screen, @Nullable DefinitionsFile definitions)
       throws IOException, InterruptedException {
     String home = System.getProperty(HOME_PROPERTY);
     if (home == null) {
@@ -138,7 +156,8 @@ public final class DemoCommand implements Callable<Integer> {
     }
     DemoLauncher launcher = new DemoLauncher(Path.of(home, "tidemark"), cluster, environment);
     DemoSetup setup =
-        new DemoSetup(cluster, access, sampleData ? new ShopWebhooks(ports.webhooks()) : null);
+        new DemoSetup(
+            cluster, access, definitions, sampleData ? new ShopWebhooks(ports.webhooks()) : null);
     return new DemoRun(cluster, launcher, screen, setup, System::nanoTime).run(directory).code();
   }
 

@@ -2,6 +2,7 @@ package io.tidemark.tools.demo;
 
 import io.tidemark.clock.Ticker;
 import io.tidemark.server.command.ExitCode;
+import io.tidemark.tools.definitions.DefinitionsException;
 import java.io.IOException;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -149,6 +150,13 @@ final class DemoRun {
   private boolean present(DemoDirectory directory) throws InterruptedException {
     try {
       setup.prepareAccess(directory.path(), screen::say);
+      setup.applyDefinitions();
+    } catch (DefinitionsException e) {
+      if (stopIsNext()) {
+        return true;
+      }
+      screen.say(String.valueOf(e.getMessage()));
+      return false;
     } catch (IOException e) {
       if (stopIsNext()) {
         return true;

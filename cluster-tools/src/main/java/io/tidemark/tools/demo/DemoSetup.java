@@ -8,6 +8,8 @@ import io.tidemark.tools.client.ApiCall;
 import io.tidemark.tools.client.ApiClient;
 import io.tidemark.tools.client.ApiResult;
 import io.tidemark.tools.client.Failure;
+import io.tidemark.tools.definitions.DefinitionsException;
+import io.tidemark.tools.definitions.DefinitionsFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -20,11 +22,15 @@ import java.util.Random;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** Prepares a running demo cluster as {@code --access} and {@code --sample-data} ask. */
+/**
+ * Prepares a running demo cluster as {@code --access}, {@code --apply} and {@code --sample-data}
+ * ask.
+ */
 final class DemoSetup implements AutoCloseable {
 
   private final DemoApi api;
   private final boolean enforce;
+  private final @Nullable DefinitionsFile definitions;
   private final @Nullable ShopWebhooks webhooks;
   private boolean enforced;
   private boolean stepAccepted;
@@ -35,9 +41,14 @@ final class DemoSetup implements AutoCloseable {
   /**
    * @param webhooks the sample shop's receiver, which this instance closes; null for no sample data
    */
-  DemoSetup(List<DemoNode> nodes, boolean enforce, @Nullable ShopWebhooks webhooks) {
+  DemoSetup(
+      List<DemoNode> nodes,
+      boolean enforce,
+      @Nullable DefinitionsFile definitions,
+      @Nullable ShopWebhooks webhooks) {
     this.api = new DemoApi(nodes.stream().map(DemoNode::endpoint).toList());
     this.enforce = enforce;
+    this.definitions = definitions;
     this.webhooks = webhooks;
   }
 
@@ -67,13 +78,18 @@ final class DemoSetup implements AutoCloseable {
     return response.succeeded();
   }
 
-  /**
-   * Sets up access. Sample data needs a root key in every access mode, to allow its destination.
-   */
+  /** Sets up access. Definitions and sample data need a root key in every access mode. */
   void prepareAccess(Path directory, Consumer<String> say) throws IOException {
     findRootKey(directory, say);
     if (enforce && rootKey != null) {
       api.withKey(rootKey).put("/v1/access", Map.of("mode", "enforce"));
+    }
+  }
+
+  /** Applies the file of definitions, if there is one. Follows {@link #prepareAccess}. */
+  void applyDefinitions() throws DefinitionsException {
+    if (definitions != null && rootKey != null) {
+      definitions.applyTo(new ApiClient(api.withKey(rootKey).endpoints()));
     }
   }
 
@@ -107,8 +123,9 @@ final class DemoSetup implements AutoCloseable {
   private void findRootKey(Path directory, Consumer<String> say) throws IOException {
     Path file = directory.resolve("root.key");
     enforced = enforce || api.needsKey();
-    rootKey = enforced || hasSampleData() ? savedRootKey(file) : null;
-    if (rootKey == null && (enforce || hasSampleData())) {
+    boolean needed = enforce || definitions != null || hasSampleData();
+    rootKey = enforced || needed ? savedRootKey(file) : null;
+    if (rootKey == null && needed) {
       rootKey = createRootKey(file);
       say.accept("created a root key in %s; any earlier root keys are revoked".formatted(file));
     }

@@ -8,6 +8,7 @@ import io.tidemark.node.config.identity.StartRefusedException;
 import io.tidemark.server.EmbeddedProcess;
 import io.tidemark.server.Member;
 import io.tidemark.server.command.ExitCode;
+import io.tidemark.tools.definitions.DefinitionsException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -15,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -33,15 +35,16 @@ final class SingleNodeRun {
 
   private final Member.Start start;
   private final DemoScreen screen;
-  private final boolean access;
+  private final Function<DemoNode, DemoSetup> setups;
   private final Ticker ticker;
   private final CompletableFuture<ExitCode> stop = new CompletableFuture<>();
   private final CompletableFuture<Integer> exitCode = new CompletableFuture<>();
 
-  SingleNodeRun(Member.Start start, DemoScreen screen, boolean access, Ticker ticker) {
+  SingleNodeRun(
+      Member.Start start, DemoScreen screen, Function<DemoNode, DemoSetup> setups, Ticker ticker) {
     this.start = start;
     this.screen = screen;
-    this.access = access;
+    this.setups = setups;
     this.ticker = ticker;
   }
 
@@ -121,6 +124,7 @@ final class SingleNodeRun {
 
   private ExitCode serve(NodeConfig config, DemoNode node, Path directory)
       throws InterruptedException, StartRefusedException {
+    boolean restarted = Files.exists(node.dataDir());
     Member member = start.start(config);
     try {
       // On another thread, so that a stop doesn't wait for it.
@@ -128,15 +132,15 @@ final class SingleNodeRun {
           .daemon()
           .name("tidemark-demo-setup")
           .uncaughtExceptionHandler((_, thrown) -> fail("can't set up the node: " + thrown))
-          .start(() -> present(node, directory));
+          .start(() -> present(node, directory, restarted));
       return stop.join();
     } finally {
       member.drain();
     }
   }
 
-  private void present(DemoNode node, Path directory) {
-    try (DemoSetup setup = new DemoSetup(List.of(node), access, null)) {
+  private void present(DemoNode node, Path directory, boolean restarted) {
+    try (DemoSetup setup = setups.apply(node)) {
       long deadline = ticker.nanos() + TimeUnit.SECONDS.toNanos(READY_SECONDS_MAX);
       while (!setup.isReady(node, directory, screen::say)) {
         if (ticker.nanos() - deadline > 0) {
@@ -145,10 +149,14 @@ final class SingleNodeRun {
         }
         Thread.sleep(POLL_MILLIS);
       }
-      setup.prepareAccess(directory, screen::say);
+      // In a new cluster, the root key revokes none, and it is shown anyway.
+      setup.prepareAccess(directory, restarted ? screen::say : _ -> {});
+      setup.applyDefinitions();
       if (!stop.isDone()) {
         screen.showNode(node, directory, setup);
       }
+    } catch (DefinitionsException e) {
+      fail(String.valueOf(e.getMessage()));
     } catch (IOException e) {
       fail("can't set up access: " + e.getMessage());
     } catch (InterruptedException _) {

@@ -65,10 +65,10 @@ final class SampleShopTest {
                 Zones.NONE,
                 null));
     ShopWebhooks webhooks = new ShopWebhooks(port + 2);
-    try (DemoSetup setup = new DemoSetup(List.of(node), true, webhooks)) {
+    try (DemoSetup setup = new DemoSetup(List.of(node), true, null, webhooks)) {
       DemoApi anonymous = new DemoApi(List.of(node.endpoint()));
       patiently().until(() -> anonymous.canGet("/health/readiness"));
-      DemoSetup plain = new DemoSetup(List.of(node), false, null);
+      DemoSetup plain = new DemoSetup(List.of(node), false, null, null);
       List<String> said = new ArrayList<>();
       plain.prepareAccess(directory, said::add);
       assertFalse(plain.isEnforced());
@@ -123,7 +123,7 @@ final class SampleShopTest {
   }
 
   private void assertTimeStepReportsOnce(DemoNode node, String expected) {
-    DemoSetup setup = new DemoSetup(List.of(node), false, null);
+    DemoSetup setup = new DemoSetup(List.of(node), false, null, null);
     List<String> said = new ArrayList<>();
     setup.acceptTimeStep(directory, said::add);
     setup.acceptTimeStep(directory, said::add);
