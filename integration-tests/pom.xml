@@ -66,6 +66,24 @@
       <scope>test</scope>
     </dependency>
     <dependency>
+      <groupId>io.tidemark</groupId>
+      <artifactId>tidemark-spring-boot-starter</artifactId>
+      <version>${project.version}</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.springframework.boot</groupId>
+      <artifactId>spring-boot-autoconfigure</artifactId>
+      <version>${spring-boot.version}</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.springframework.boot</groupId>
+      <artifactId>spring-boot-test</artifactId>
+      <version>${spring-boot.version}</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
       <groupId>com.github.f4b6a3</groupId>
       <artifactId>uuid-creator</artifactId>
       <scope>test</scope>
@@ -136,6 +154,7 @@
         <configuration>
           <systemPropertyVariables>
             <tidemark.distribution>${distribution}</tidemark.distribution>
+            <tidemark.home>${distribution}</tidemark.home>
             <tidemark.it.full>${tidemark.it.full}</tidemark.it.full>
           </systemPropertyVariables>
         </configuration>

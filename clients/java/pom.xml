@@ -20,6 +20,12 @@
       <artifactId>jspecify</artifactId>
       <scope>provided</scope>
     </dependency>
+    <!-- For @TidemarkTest, which only tests load. They bring their own JUnit 5 or 6. -->
+    <dependency>
+      <groupId>org.junit.jupiter</groupId>
+      <artifactId>junit-jupiter-api</artifactId>
+      <scope>provided</scope>
+    </dependency>
     <!-- The reference that tests compare our JSON parser with. -->
     <dependency>
       <groupId>tools.jackson.core</groupId>

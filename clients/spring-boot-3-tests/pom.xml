@@ -14,7 +14,6 @@
   <description>Runs the starter's tests against its jar, on the oldest Spring Boot that it supports</description>
 
   <properties>
-    <boot.version>3.5.16</boot.version>
     <starter.tests>${project.basedir}/../spring-boot-starter/src/test</starter.tests>
     <maven.install.skip>true</maven.install.skip>
     <maven.deploy.skip>true</maven.deploy.skip>
@@ -25,7 +24,7 @@
       <dependency>
         <groupId>org.springframework.boot</groupId>
         <artifactId>spring-boot-dependencies</artifactId>
-        <version>${boot.version}</version>
+        <version>${spring-boot-3.version}</version>
         <type>pom</type>
         <scope>import</scope>
       </dependency>
@@ -47,6 +46,16 @@
     <dependency>
       <groupId>org.springframework.boot</groupId>
       <artifactId>spring-boot-test-autoconfigure</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.springframework.boot</groupId>
+      <artifactId>spring-boot-actuator</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.micrometer</groupId>
+      <artifactId>micrometer-core</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>

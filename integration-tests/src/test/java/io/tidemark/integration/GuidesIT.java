@@ -64,7 +64,8 @@ final class GuidesIT {
           "guides/definitions.md",
           "guides/postgresql-sequences.md",
           "guides/redis.md",
-          "guides/shipping-events.md");
+          "guides/shipping-events.md",
+          "guides/testing.md");
 
   /**
    * Sets the date, makes an HTTP error fail the command, shortens the benchmark, and accepts a slow

@@ -1,5 +1,6 @@
 package io.tidemark.client;
 
+import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -35,7 +36,15 @@ public final class AsyncTidemarkClient {
           TidemarkException.refused(
               "request_invalid", "a name, ID or ref must not be empty: " + call));
     }
-    return RetryingCall.send(transport, nodes, call, millisMax, reader);
+    long startNanos = System.nanoTime();
+    CompletableFuture<T> result = RetryingCall.send(transport, nodes, call, millisMax, reader);
+    for (CallListener listener : transport.listeners()) {
+      var _ =
+          result.whenComplete((_, failure) ->
+              listener.ended(
+                  call.operation(), Duration.ofNanos(System.nanoTime() - startNanos), failure));
+    }
+    return result;
   }
 
   /** Generates one ID from a namespace. */

@@ -50,6 +50,16 @@ record ClientRequest(
     return path.contains("//") || path.contains("/?") || path.endsWith("/");
   }
 
+  /** Returns the method and the route, without anything that the caller chose. */
+  String operation() {
+    return method
+        + " "
+        + path.replaceFirst("\\?.*", "")
+            .replaceFirst("^(/v1/(?:namespaces|leases))/[^/]+", "$1/{name}")
+            .replaceFirst("^/v1/transactions/[^/]+", "/v1/transactions/{id}")
+            .replaceFirst("/refs/[^/]+", "/refs/{ref}");
+  }
+
   /** Encodes a path segment. */
   static String segment(String text) {
     // The encoder would write a question mark, and so name another document.

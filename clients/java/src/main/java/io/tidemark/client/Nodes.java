@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * the first healthy one. A node that failed is avoided until its readiness probe succeeds.
  */
 final class Nodes {
-  private static final ClientRequest READINESS = ClientRequest.get("/health/readiness");
+  static final ClientRequest READINESS = ClientRequest.get("/health/readiness");
   private static final long PROBE_MILLIS_MAX = 2_000;
   private static final long PAUSE_MILLIS_MIN = 100;
   private static final long PAUSE_MILLIS_MAX = 5_000;
@@ -27,6 +27,10 @@ final class Nodes {
     this.inOrder = List.copyOf(shuffled);
     this.leader = new LeaderGuess(inOrder);
     this.transport = transport;
+  }
+
+  List<Node> all() {
+    return inOrder;
   }
 
   LeaderGuess leader() {

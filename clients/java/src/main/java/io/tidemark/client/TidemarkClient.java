@@ -348,6 +348,24 @@ public final class TidemarkClient implements AutoCloseable {
     return Lease.acquire(async, transport, Clocks.SYSTEM, name, timeToLive);
   }
 
+  /**
+   * Checks that a node is ready and accepts the client's credentials. This issues no ID, and takes
+   * at most four seconds.
+   */
+  public ClientHealth health() {
+    return ClientHealth.check(transport, nodes);
+  }
+
+  /** Returns the addresses that the client avoids, because they failed and aren't ready again. */
+  public List<String> avoidedUrls() {
+    return nodes.all().stream().filter(Node::isDown).map(Node::toString).toList();
+  }
+
+  /** Reports every later call of this client and its views, including those that prefetch. */
+  public void addListener(CallListener listener) {
+    transport.listeners().add(Objects.requireNonNull(listener));
+  }
+
   /** Stops retries, rejects new calls and discards prefetched IDs. */
   @Override
   public void close() {

@@ -1,6 +1,8 @@
 package io.tidemark.client;
 
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -14,6 +16,7 @@ import org.jspecify.annotations.Nullable;
 final class Transport {
   private final ExecutorService executor =
       Executors.newCachedThreadPool(daemons("tidemark-client-"));
+  private final List<CallListener> listeners = new CopyOnWriteArrayList<>();
   private final Credentials credentials;
   private final Sender sender;
 
@@ -33,6 +36,16 @@ final class Transport {
 
   Credentials credentials() {
     return credentials;
+  }
+
+  /** Returns the live list of listeners, which is thread-safe. */
+  List<CallListener> listeners() {
+    return listeners;
+  }
+
+  /** Returns whether requests leave this process, unlike those of a fake. */
+  boolean isRemote() {
+    return sender instanceof HttpSender;
   }
 
   /** Returns the executor for callers' callbacks, which may block. */

@@ -2,12 +2,14 @@ package io.tidemark.spring;
 
 import io.tidemark.client.CredentialProvider;
 import io.tidemark.client.FakeTidemark;
+import io.tidemark.client.TestTenant;
 import io.tidemark.client.TidemarkClient;
 import io.tidemark.hibernate.InMemoryIds;
 import io.tidemark.hibernate.TidemarkId;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
@@ -64,6 +66,25 @@ public class TidemarkAutoConfiguration {
     @Primary
     TidemarkClient fakeTidemarkClient(FakeTidemark fake) {
       return fake.client();
+    }
+  }
+
+  /** Keeps a test on its node, even if the application has its own client, credentials or CAs. */
+  @Configuration(proxyBeanMethods = false)
+  @ConditionalOnBean(TestTenant.class)
+  static class OnTestNode {
+
+    @Bean
+    @Primary
+    TidemarkClient testTenantClient(
+        TestTenant tenant, TidemarkProperties properties, TidemarkPrefetchProperties prefetch) {
+      TidemarkClient.Builder builder =
+          TidemarkClient.builder()
+              .urls(tenant.url())
+              .apiKey(tenant.apiKey())
+              .deadline(properties.deadline());
+      prefetch.applyTo(builder);
+      return builder.build();
     }
   }
 
