@@ -33,7 +33,8 @@ final class ReleasedRoutesTest {
       Set.of("limit", "page_token", "after", "since", "namespace", "state", "wait");
 
   /** Names of one route that are refused on another, as a misspelling of one of its own. */
-  private static final Set<String> NEAR_MISSES = Set.of("limits", "transaction", "transactions");
+  private static final Set<String> NEAR_MISSES =
+      Set.of("limits", "replace", "replaces", "transaction", "transactions");
 
   private record Route(String name, String tag, Set<String> parameters, Set<String> fields) {
     boolean isRelatedTo(Route other) {
