@@ -119,6 +119,13 @@ final class DefinitionsCommandsTest {
                 description: 'Büro: #1'
                 labels:
                   team: 'true'
+              legacy:
+                kind: sequence
+                description: Redis key of the old shop
+              legacy-0123456789abcdef:
+                kind: sequence
+                mode: gapless
+                description: Redis key of the old books
               orders:
                 kind: sequence
                 start: 1000
@@ -136,21 +143,22 @@ final class DefinitionsCommandsTest {
         token_issuers:
         """
             + ISSUER.formatted("every", "every", "ann");
-    expect(0, apply(root, yaml, "--yes"), "Applied 10 changes.");
+    expect(0, apply(root, yaml, "--yes"), "Applied 12 changes.");
     String counter = AdvisedNode.keyFrom(node.ok("key create --tenant every --role counter"));
     assertEquals(":1", node.redis(counter, "INCR Visits:today"));
     assertEquals(":1", node.redis(counter, "INCR {a}$b"));
+    assertEquals(":1", node.redis(counter, "HINCRBY {a}$c field 1"));
 
     assertEquals(yaml, node.run(reader, "definitions export --tenant every").out());
     assertEquals(
-        "No changes: 10 unchanged.\n", apply(reader, yaml, "--tenant every --dry-run").out());
+        "No changes: 12 unchanged.\n", apply(reader, yaml, "--tenant every --dry-run").out());
     // Only the server knows that these spellings mean the same.
     String respelled =
         yaml.replace("10y", "3653d")
             .replace("start: 1000", "start: '1000'\n        step: 1")
             .replace("1000000", "'1000000'")
             .replace("- role: issuer", "- {role: issuer, namespaces: ['*']}");
-    expect(0, apply(reader, respelled, "--dry-run --exit-code"), "No changes: 10 unchanged.");
+    expect(0, apply(reader, respelled, "--dry-run --exit-code"), "No changes: 12 unchanged.");
     expect(0, apply(writer, respelled, ""), "No changes");
     expect(0, apply(writer, node.ok("definitions export -o json").out(), ""), "No changes");
   }
@@ -303,6 +311,10 @@ final class DefinitionsCommandsTest {
     expect(0, apply(root, yaml, ""), "Applied 2 changes.");
     yaml = "tenants: {sso: {limits: {ids_per_second: 5}}}\n" + issuers;
     expect(0, apply(writer, yaml, ""), "Applied 1 change.");
+
+    expect(0, apply(root, yaml.replace("- ann", "- '*'"), "--dry-run"), "any subject is accepted");
+    expect(0, apply(root, yaml.replace("- ann", "- ann*"), "--yes"), "safeguard: the pattern ann*");
+    expect(0, apply(root, yaml.replace("- ann", "- anna*"), ""), "Applied 1 change.");
 
     String open = yaml.replace("    subjects:\n      - ann\n", "");
     expect(0, apply(root, open, "--yes"), "removes a safeguard: subjects were restricted");

@@ -93,7 +93,7 @@ public final class RedisKeyService {
               case KeySpelling.Stored(NamespaceName stored) -> {
                 NamespaceRecord namespace = StoredNamespaces.find(view, tenant, stored);
                 SequenceRule rule = namespace == null ? null : namespace.rule().sequence();
-                if (rule != null && rule.hasUnprintedSeries() && rule.step() == 1) {
+                if (rule != null && isHash(rule)) {
                   yield new Known.Hash(stored);
                 }
                 yield namespace != null && rule != null && isPlain(rule)
@@ -108,10 +108,20 @@ public final class RedisKeyService {
             });
   }
 
-  /** Returns whether a Redis client created the namespace. */
+  /** Returns whether a Redis client created the namespace, and it still is a key or a hash. */
   public static boolean isKey(NamespaceRecord namespace) {
+    SequenceRule rule = namespace.rule().sequence();
+    if (rule == null || !(isPlain(rule) || isHash(rule))) {
+      return false;
+    }
+    // A key that is no valid name has no spelling.
     return !namespace.pastUse().spelling().isEmpty()
-        || namespace.rule().description().startsWith(KeySpelling.DESCRIPTION_PREFIX);
+        || (namespace.rule().description().startsWith(KeySpelling.DESCRIPTION_PREFIX)
+            && KeySpelling.looksHashed(namespace.name()));
+  }
+
+  private static boolean isHash(SequenceRule rule) {
+    return rule.hasUnprintedSeries() && rule.step() == 1;
   }
 
   /** Returns whether a sequence can serve as a Redis key. */

@@ -83,6 +83,12 @@ public record TokenIssuer(
     return other.patterns().stream().map(TokenIssuer::shortestMatch).anyMatch(this::allowsSubject);
   }
 
+  /** Returns whether every subject that begins with the prefix is allowed. */
+  public boolean allowsAllFrom(String prefix) {
+    return patterns().stream()
+        .anyMatch(pattern -> pattern.endsWith("*") && matches(pattern, prefix));
+  }
+
   private List<String> patterns() {
     return subjects.isEmpty() ? List.of("*") : subjects;
   }

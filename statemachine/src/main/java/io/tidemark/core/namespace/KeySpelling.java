@@ -85,6 +85,11 @@ public record KeySpelling(String text) {
     return new NamespaceName(stem + "-" + HexFormat.of().formatHex(hash, 0, HASH_BYTES));
   }
 
+  /** Returns whether a name has the form of a {@link #hashedName}. */
+  public static boolean looksHashed(NamespaceName name) {
+    return HASHED_NAME.matcher(name.value()).matches();
+  }
+
   public NamespaceName folded() {
     return new NamespaceName(fold(text));
   }

@@ -100,8 +100,14 @@ public final class ChangePlans {
 
   private static List<String> removedRestrictions(TokenIssuer before, TokenIssuer after) {
     List<String> removed = new ArrayList<>();
-    if (!before.subjects().isEmpty() && after.subjects().isEmpty()) {
+    if (!before.allowsAllFrom("") && after.allowsAllFrom("")) {
       removed.add("subjects were restricted, and now any subject is accepted");
+    } else {
+      after.subjects().stream()
+          .filter(pattern -> pattern.endsWith("*"))
+          .filter(pattern -> !before.allowsAllFrom(pattern.substring(0, pattern.length() - 1)))
+          .forEach(pattern ->
+              removed.add("the pattern %s accepts subjects that were refused".formatted(pattern)));
     }
     before.claims().accepted().keySet().stream()
         .filter(claim -> !after.claims().accepted().containsKey(claim))
