@@ -163,9 +163,8 @@ final class TrainCommand implements Callable<Integer> {
 
   private static boolean awaitReady(ApiClient client) {
     for (int i = 0; i < READY_TRIES_MAX; i++) {
-      if (call(client, "GET", "/health/readiness", null)
-              instanceof ApiResult.Response(var _, int status, var _, var _, var _, var _)
-          && status == 200) {
+      if (call(client, "GET", "/health/readiness", null) instanceof ApiResult.Response response
+          && response.status() == 200) {
         return true;
       }
       LockSupport.parkNanos(READY_PAUSE_NANOS);

@@ -9,6 +9,7 @@ import io.tidemark.tools.client.ClientOptions;
 import io.tidemark.tools.client.MayBeEmpty;
 import io.tidemark.tools.output.CommandOutput;
 import io.tidemark.tools.output.Fields;
+import java.net.HttpURLConnection;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.Callable;
@@ -90,12 +91,20 @@ final class ApiKeyUpdateCommand implements Callable<Integer> {
   @Override
   public Integer call() {
     List<RoleGrant> grants = roles.isEmpty() ? null : GrantOptions.grants(roles, namespaces);
+    String etag = "";
     if (roles.isEmpty() != namespaces.isEmpty()) {
       ApiResult stored = client.call(ApiCall.get(ApiKeyPath.of(key)));
       if (!(stored instanceof ApiResult.Response response) || !response.succeeded()) {
         return CommandOutput.print(spec, stored);
       }
       grants = merged(response.as(Key.class).grants());
+      etag = response.etag();
+      if (etag.isEmpty()) {
+        throw new ParameterException(
+            spec.commandLine(),
+            "key %s came without an ETag, so a concurrent change could be undone; give both --role and --namespace"
+                .formatted(key));
+      }
     }
     ObjectNode body = body(grants);
     if (body.isEmpty()) {
@@ -103,8 +112,16 @@ final class ApiKeyUpdateCommand implements Callable<Integer> {
           spec.commandLine(), "say what to change, such as --namespace or --description");
     }
     String path = ApiKeyPath.of(key) + (dryRun ? "?dry_run=true" : "");
-    return Fields.printWithWarnings(
-        spec, client, client.call(ApiCall.rawMutation("PATCH", path, body.toString())));
+    ApiCall call = ApiCall.rawMutation("PATCH", path, body.toString());
+    ApiResult result = client.call(etag.isEmpty() ? call : call.withHeader("If-Match", etag));
+    int exitCode = Fields.printWithWarnings(spec, client, result);
+    if (result instanceof ApiResult.Response response
+        && response.status() == HttpURLConnection.HTTP_PRECON_FAILED) {
+      spec.commandLine()
+          .getErr()
+          .println("Someone else has just changed the key. Check it, and run the command again.");
+    }
+    return exitCode;
   }
 
   /**

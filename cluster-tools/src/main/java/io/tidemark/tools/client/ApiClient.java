@@ -170,7 +170,8 @@ public final class ApiClient {
           new String(bytes, StandardCharsets.UTF_8),
           Objects.requireNonNullElse(connection.getHeaderField(LAST_EVENT), ""),
           Objects.requireNonNullElse(connection.getHeaderField(SCOPE), ""),
-          Optional.ofNullable(connection.getHeaderField(MORE)).map(Boolean::parseBoolean));
+          Optional.ofNullable(connection.getHeaderField(MORE)).map(Boolean::parseBoolean),
+          Objects.requireNonNullElse(connection.getHeaderField("ETag"), ""));
     }
   }
 

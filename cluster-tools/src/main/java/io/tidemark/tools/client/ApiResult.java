@@ -24,6 +24,7 @@ public sealed interface ApiResult {
    * @param scope the scope of an event feed; empty for other responses
    * @param moreEvents whether events beyond {@code lastEvent} remain to be examined; empty for
    *     other responses
+   * @param etag the header {@code ETag} of a GET; empty if there is none
    */
   record Response(
       Endpoint endpoint,
@@ -31,12 +32,13 @@ public sealed interface ApiResult {
       String text,
       String lastEvent,
       String scope,
-      Optional<Boolean> moreEvents)
+      Optional<Boolean> moreEvents,
+      String etag)
       implements ApiResult {
 
     /** Creates a response that is not an event feed. */
     public Response(Endpoint endpoint, int status, String text) {
-      this(endpoint, status, text, "", "", Optional.empty());
+      this(endpoint, status, text, "", "", Optional.empty(), "");
     }
 
     /** Returns whether the status is 2xx. */

@@ -34,6 +34,8 @@ final class AccessCommandsTest {
   void updateKeepsTheOmittedHalfOfTheGrantsAndRemovesLimits() {
     String stored = "{\"id\":\"k\",\"grants\":[{\"role\":\"issuer\",\"namespaces\":[\"a\"]}]}";
     try (FakeNode node = FakeNode.answering(200, stored)) {
+      assertEquals(2, run("key", "update", "k", "--role=reader", "--endpoints", node.url()).exit());
+      node.withHeader("ETag", "\"7\"").calls().clear();
       for (String options :
           List.of(
               "--role=reader",
@@ -50,7 +52,13 @@ final class AccessCommandsTest {
           PATCH /v1/keys/k {"networks":null,"expires_in":null,"limits":{"ids_per_second":null}}\
           """,
           String.join("\n", request(node, 1), request(node, 3), request(node, 4)));
+      assertEquals(List.of("If-Match: \"7\"", "If-Match: \"7\""), node.conditions());
       assertEquals(2, run("key", "update", "k", "--endpoints", node.url()).exit());
+
+      node.first(stored).first(412, "{\"code\":\"precondition_failed\",\"detail\":\"no\"}");
+      CommandRun raced = run("key", "update", "k", "--role=reader", "--endpoints", node.url());
+      assertEquals(6, raced.exit(), raced.err());
+      assertTrue(raced.err().contains("Someone else has just changed the key"), raced.err());
     }
   }
 
