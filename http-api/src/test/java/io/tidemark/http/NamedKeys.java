@@ -6,9 +6,11 @@ import io.tidemark.access.ApiKeyText;
 import io.tidemark.access.Grants;
 import io.tidemark.access.Permission;
 import io.tidemark.core.access.AccessCommand;
+import io.tidemark.core.access.KeyChange;
 import io.tidemark.core.access.TenantLimits;
 import io.tidemark.core.command.Command;
 import io.tidemark.core.value.NamespaceName;
+import io.tidemark.core.value.Precondition;
 import io.tidemark.core.value.TenantId;
 import io.tidemark.node.InMemoryNode;
 import io.tidemark.node.service.Admission;
@@ -60,6 +62,13 @@ public final class NamedKeys implements Admission {
   /** Sets the limits of a tenant that has a key. */
   public void limit(TenantId tenant, TenantLimits limits) {
     commit(TenantId.DEFAULT, new AccessCommand.PutTenant(tenant, limits));
+  }
+
+  public void setGrants(String name, Grants grants) {
+    KeyChange change = new KeyChange(null, grants, null, null, null);
+    commit(
+        Objects.requireNonNull(tenants.get(name)),
+        new AccessCommand.UpdateKey(key(name).id(), change, Precondition.none()));
   }
 
   public void revoke(String name) {

@@ -67,6 +67,20 @@ final class TenantLifeTest extends RegisterServer {
   }
 
   @Test
+  void aSuspendedTenantCanOnlyNarrowAKey() throws Exception {
+    String reader = "{'grants':[{'role':'reader','namespaces':['a*']}],'expires_in':'1d'}";
+    String path = "/v1/keys/" + fields(ok(byTenant("POST", "/v1/keys", reader)), "id");
+    ok(byRoot("POST", ACME + "/suspend", ""));
+
+    ok(byTenant("PATCH", path, "{'networks':['10.0.0.0/8'],'expires_in':'1h','description':'x'}"));
+    for (String wider :
+        List.of("{'grants':[{'role':'reader'}]}", "{'expires_in':'2h'}", "{'networks':null}")) {
+      assertProblem(byTenant("PATCH", path, wider), 403, "tenant_suspended");
+      ok(byRoot("PATCH", path + "?tenant=acme", wider));
+    }
+  }
+
+  @Test
   void aSuspendedTenantRetriesRenewsFinishesAndReads() throws Exception {
     List<Callable<Reply>> requests =
         List.of(

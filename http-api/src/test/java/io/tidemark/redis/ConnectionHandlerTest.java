@@ -321,6 +321,16 @@ final class ConnectionHandlerTest {
     assertRefused("NOAUTH", "INCR a");
   }
 
+  @Test
+  void anOpenConnectionLosesTheGrantsThatItsKeyLoses() {
+    node.put("a", FROM_MEMORY);
+    node.keys.create("shop", TenantId.DEFAULT, grants(Role.ISSUER));
+    assertResponses("+OK\r\n:1\r\n:2\r\n", "AUTH shop", "INCR a", "INCR a");
+
+    node.keys.setGrants("shop", grants(Role.READER));
+    assertRefused("NOPERM", "INCR a");
+  }
+
   /** Every command on a key requires a permission. */
   @Test
   void keyCommandsRequireANamespacePermission() {

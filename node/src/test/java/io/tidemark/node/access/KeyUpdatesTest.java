@@ -121,6 +121,47 @@ final class KeyUpdatesTest {
   }
 
   @Test
+  void anUnrestrictedRootKeyAndItsKeysDoNotFollowItsMaker() {
+    ApiKeyText second = create(root, Role.ROOT, 0);
+    ApiKeyText made = create(second, Role.ISSUER, 0);
+    KeyChange network = new KeyChange(null, null, List.of("127.0.0.0/8"), null, null);
+
+    for (KeyChange change : List.of(rate(5), network, life(60_000), role(Role.ADMIN))) {
+      assertEquals(0, update(root, root, change).followers());
+    }
+    assertEquals(List.of(5L, 100L, 100L), List.of(idsOf(root), idsOf(second), idsOf(made)));
+    assertRefused("no root key without limits", second, second, rate(5));
+  }
+
+  @Test
+  void aNewRateReplacesNoRateOfADescendant() {
+    ApiKeyText top = create(root, Role.ADMIN, 0);
+    ApiKeyText middle = create(top, Role.ADMIN, 50);
+    ApiKeyText bottom = create(middle, Role.ISSUER, 0);
+
+    assertRefused(middle.id().value(), root, top, rate(10));
+    assertRefused(middle.id().value(), root, top, rate(50));
+    update(root, top, rate(51));
+    access.revokeKey(cluster.by(root), middle.id());
+    assertRefused(bottom.id().value(), root, top, rate(10));
+    update(root, top, rate(0));
+    assertEquals(50, idsOf(bottom));
+  }
+
+  @Test
+  void aKeyKeepsItsDebtUnderANewRate() {
+    ApiKeyText admin = create(root, Role.ADMIN, 10);
+    Caller earlier = cluster.by(admin).caller();
+    earlier.quota().take(19).orThrow();
+
+    update(admin, admin, rate(9));
+    assertEquals(0, idsOf(admin));
+    cluster.passMillis(2_000);
+    assertEquals(9, idsOf(admin));
+    assertFalse(earlier.quota().isWithinRate());
+  }
+
+  @Test
   void anExpiredKeyStaysExpired() {
     ApiKeyText key = create(root, Role.ISSUER, 0);
     update(root, key, life(1_000));

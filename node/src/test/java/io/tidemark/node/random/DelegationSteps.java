@@ -8,6 +8,7 @@ import io.tidemark.access.Role;
 import io.tidemark.core.access.AccessCommand;
 import io.tidemark.core.access.ApiKeyRecord;
 import io.tidemark.core.access.KeyChange;
+import io.tidemark.core.access.Restrictions;
 import io.tidemark.core.access.TenantRecord;
 import io.tidemark.core.value.FeatureLevel;
 import io.tidemark.core.value.Precondition;
@@ -122,7 +123,13 @@ final class DelegationSteps {
             maker.tenant(),
             "change the first key to " + wanted,
             by -> wanted.update(client, by, maker.id(), onlyRate))
+        .filter(_ -> !isUnrestrictedRoot(current(client, child)))
         .ifPresent(key -> requireNoMore(client, current(client, child), key));
+  }
+
+  /** Such a key doesn't follow its maker. */
+  private static boolean isUnrestrictedRoot(ApiKeyRecord key) {
+    return key.terms().grants().isRoot() && Restrictions.of(key).equals(Restrictions.NONE);
   }
 
   private static ApiKeyRecord current(Client client, ApiKeyRecord key) {

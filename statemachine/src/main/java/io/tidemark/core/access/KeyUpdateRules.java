@@ -31,8 +31,11 @@ import org.jspecify.annotations.Nullable;
  *   <li>The caller must have all that the key has, both before and after the change.
  *   <li>A key loses no grant, network or time that a descendant would keep. Such a change is
  *       refused, because taking it from them too would stop applications that nobody has named.
- *   <li>Descendants share the key's rate, so theirs follow it.
- *   <li>A root key is narrowed only while another one has no restrictions, and can undo that.
+ *   <li>Descendants share the key's rate, so theirs follow it. It must stay above any rate of their
+ *       own, which would otherwise pass for an inherited one, and be lifted with it.
+ *   <li>A root key is narrowed only while another one has no restrictions, and can undo that. Such
+ *       a key descends from none, so no change to another key restricts it.
+ *   <li>In a suspended tenant, only root can give a key more.
  * </ol>
  */
 public final class KeyUpdateRules {
@@ -63,6 +66,7 @@ public final class KeyUpdateRules {
                 Fingerprints.unmet(
                     "key " + before.id(), command.precondition(), Fingerprints.ofKey(before)),
                 ClusterRoles.refusal(after.tenant(), after.terms().grants()),
+                ofSuspension(transition, own, before, after),
                 beyondKey(transition, before, after),
                 ofRoots(transition, before, after))
             .filter(Objects::nonNull)
@@ -96,6 +100,14 @@ public final class KeyUpdateRules {
         : own.restrictions().refusal(Restrictions.of(after), Handout.CHANGED_KEY);
   }
 
+  private static @Nullable Rejected ofSuspension(
+      Transition transition, Authority own, ApiKeyRecord before, ApiKeyRecord after) {
+    TenantRecord tenant = TenantRecord.of(transition.view(), before.tenant());
+    return tenant != null && tenant.suspended() && !own.grants().isRoot() && !covers(before, after)
+        ? AccessRules.suspendedTenant(tenant.name())
+        : null;
+  }
+
   /** Returns a rejection of what no caller can give to this key, or null. */
   private static @Nullable Rejected beyondKey(
       Transition transition, ApiKeyRecord before, ApiKeyRecord after) {
@@ -125,25 +137,29 @@ public final class KeyUpdateRules {
     boolean undoable =
         roots.stream()
             .filter(id -> !id.equals(before.id()))
-            .anyMatch(id ->
-                Restrictions.of(AccessRules.rootOf(transition, id)).equals(Restrictions.NONE));
-    return undoable || !narrows(before, after)
+            .anyMatch(id -> isUnrestrictedRoot(AccessRules.rootOf(transition, id)));
+    return undoable || covers(after, before)
         ? null
         : Rejected.of(
             RejectionReason.LAST_ROOT_KEY,
             "no root key without limits would be left to undo this; create another one first");
   }
 
-  private static boolean narrows(ApiKeyRecord before, ApiKeyRecord after) {
-    return !after.terms().grants().cover(before.terms().grants())
-        || !Restrictions.of(after).cover(Restrictions.of(before));
+  private static boolean isUnrestrictedRoot(ApiKeyRecord key) {
+    return key.terms().grants().isRoot() && Restrictions.of(key).equals(Restrictions.NONE);
+  }
+
+  /** Returns whether a key has all that the other one has. */
+  private static boolean covers(ApiKeyRecord key, ApiKeyRecord other) {
+    return key.terms().grants().cover(other.terms().grants())
+        && Restrictions.of(key).cover(Restrictions.of(other));
   }
 
   private static Outcome store(
       Transition transition, Authority own, ApiKeyRecord before, ApiKeyRecord after) {
     View view = transition.view();
     boolean newRate = !after.rates().equals(before.rates());
-    boolean affectsOthers = newRate || narrows(before, after);
+    boolean affectsOthers = newRate || !covers(after, before);
     if (affectsOthers
         && before.terms().grants().isRoot()
         && view.table(ApiKeyRecord.TABLE).rows() > ApiKeyRecord.PER_TENANT_MAX) {
@@ -161,7 +177,16 @@ public final class KeyUpdateRules {
     List<ApiKeyRecord> stronger =
         descendants.stream().filter(key -> keepsMore(key, before, after)).toList();
     if (!stronger.isEmpty()) {
-      return keptBy(stronger, before.id());
+      return notAllowed(
+          "keys that descend from key %s would keep more than it has: %s; change or revoke them first"
+              .formatted(before.id(), named(stronger)));
+    }
+    List<ApiKeyRecord> overruled =
+        descendants.stream().filter(key -> newRate && losesRate(key, before, after)).toList();
+    if (!overruled.isEmpty()) {
+      return notAllowed(
+          "keys that descend from key %s have another rate limit of %d or more, which would be lost: %s; first lower that limit below the new rate, or revoke them"
+              .formatted(before.id(), lowest(after.rates()), named(overruled)));
     }
     long followers = 0;
     for (ApiKeyRecord key : newRate ? descendants : List.<ApiKeyRecord>of()) {
@@ -199,6 +224,7 @@ public final class KeyUpdateRules {
     } else {
       all.addAll(KeyOfTenant.list(view, ancestor.tenant(), null, Integer.MAX_VALUE));
     }
+    all.removeIf(KeyUpdateRules::isUnrestrictedRoot);
     Map<AccessKeyId, List<ApiKeyRecord>> below = new HashMap<>();
     for (ApiKeyRecord key : all) {
       Stream.concat(
@@ -240,26 +266,24 @@ public final class KeyUpdateRules {
         || (own.endsWithin(old) && !own.endsWithin(next));
   }
 
-  /** Returns a descendant under the new rate. It keeps a rate of its own only if that is lower. */
+  /** Returns whether the new rate would replace that of the descendant, or of a key between. */
+  private static boolean losesRate(ApiKeyRecord key, ApiKeyRecord before, ApiKeyRecord after) {
+    return !after.rates().isEmpty()
+        && key.rates().stream()
+            .filter(rate -> !before.rates().contains(rate))
+            .anyMatch(rate -> rate.idsPerSecond() >= lowest(after.rates()));
+  }
+
+  /** Returns a descendant under the new rate. It keeps its other rates, which are all lower. */
   private static ApiKeyRecord following(ApiKeyRecord key, ApiKeyRecord before, ApiKeyRecord after) {
     List<Rate> shared = new ArrayList<>(after.rates());
-    for (Rate rate : key.makersRates()) {
-      if (!before.rates().contains(rate) && isLower(rate.idsPerSecond(), shared)) {
-        shared.add(rate);
-      }
-    }
+    key.makersRates().stream().filter(rate -> !before.rates().contains(rate)).forEach(shared::add);
     Terms terms = key.terms();
-    boolean keepsOwn =
-        !key.rates().equals(key.makersRates()) && isLower(terms.idsPerSecond(), shared);
-    long rate = keepsOwn ? terms.idsPerSecond() : lowest(shared);
+    long rate = key.rates().equals(key.makersRates()) ? lowest(shared) : terms.idsPerSecond();
     return key.sharing(shared)
         .with(
             new Terms(terms.description(), terms.grants(), terms.networks(), rate),
             key.lifetime().endMillis());
-  }
-
-  private static boolean isLower(long idsPerSecond, List<Rate> rates) {
-    return rates.isEmpty() || idsPerSecond < lowest(rates);
   }
 
   /** Returns 0 if there is no limit. */
@@ -277,20 +301,13 @@ public final class KeyUpdateRules {
     return follower.rates().size() > ApiKeyRecord.RATES_MAX ? tooDeep(follower) : null;
   }
 
-  private static Rejected keptBy(List<ApiKeyRecord> stronger, AccessKeyId id) {
+  private static String named(List<ApiKeyRecord> keys) {
     String ids =
-        stronger.stream()
+        keys.stream()
             .limit(NAMED_MAX)
             .map(key -> key.id().value())
             .collect(Collectors.joining(", "));
-    return notAllowed(
-        "keys that descend from key %s would keep more than it has: %s%s; change or revoke them first"
-            .formatted(
-                id,
-                ids,
-                stronger.size() > NAMED_MAX
-                    ? " and %d more".formatted(stronger.size() - NAMED_MAX)
-                    : ""));
+    return keys.size() > NAMED_MAX ? "%s and %d more".formatted(ids, keys.size() - NAMED_MAX) : ids;
   }
 
   private static Rejected tooDeep(ApiKeyRecord key) {

@@ -30,8 +30,8 @@ import java.util.function.BiFunction;
  * <ol>
  *   <li>Nothing acts in a deleted tenant, except its purge.
  *   <li>A suspended tenant gets nothing new. The command is decided first, and rolled back if it
- *       was no replay or renewal. {@code PoolRules} checks this itself, because its outcome doesn't
- *       show a renewal.
+ *       was no replay or renewal. {@code PoolRules} and {@code KeyUpdateRules} check this
+ *       themselves, because their outcomes don't show what is new.
  * </ol>
  */
 public final class TenantGuard {

@@ -1,5 +1,6 @@
 package io.tidemark.node.access.quota;
 
+import io.tidemark.access.AccessKeyId;
 import io.tidemark.clock.Ticker;
 import io.tidemark.core.access.ApiKeyRecord;
 import io.tidemark.core.access.ApiKeyRecord.Rate;
@@ -15,11 +16,12 @@ import java.util.function.LongSupplier;
 
 /**
  * Holds the quotas of keys and tenants on this node. Callers under the same limit share one quota,
- * which keeps its balance when other properties of the key or tenant change. Thread-safe.
+ * which keeps its balance when other properties of the key or tenant change. A key's quota also
+ * keeps it under a new rate, because a key can change its own. Thread-safe.
  */
 public final class Quotas {
 
-  private final Map<Rate, RateQuota> ofKeys = new ConcurrentHashMap<>();
+  private final Map<AccessKeyId, RateQuota> ofKeys = new ConcurrentHashMap<>();
   private final Map<TenantId, RateQuota> ofTenants = new ConcurrentHashMap<>();
   private final Map<TenantId, DailyQuota> ofDays = new ConcurrentHashMap<>();
   private final Function<TenantId, Shares> shares;
@@ -74,7 +76,10 @@ public final class Quotas {
   private IdQuota ofKey(ApiKeyRecord key) {
     IdQuota all = IdQuota.UNLIMITED;
     for (Rate rate : key.rates()) {
-      all = CombinedQuota.of(ofKeys.computeIfAbsent(rate, this::quotaOf), all);
+      RateQuota quota =
+          ofKeys.compute(
+              rate.key(), (_, old) -> old == null ? quotaOf(rate) : old.at(rate.idsPerSecond()));
+      all = CombinedQuota.of(quota, all);
     }
     return all;
   }

@@ -16,16 +16,24 @@ final class RateQuota implements IdQuota {
 
   private final String owner;
   private final long perSecond;
-  private final Ticker ticker;
-  private double left;
-  private long lastNanos;
+  private final Balance balance;
 
   RateQuota(String owner, long perSecond, Ticker ticker) {
+    this(owner, perSecond, new Balance(perSecond, ticker));
+  }
+
+  private RateQuota(String owner, long perSecond, Balance balance) {
     this.owner = owner;
     this.perSecond = perSecond;
-    this.ticker = ticker;
-    this.left = perSecond;
-    this.lastNanos = ticker.nanos();
+    this.balance = balance;
+  }
+
+  /**
+   * Returns a quota with this rate that draws on the same balance. This one keeps its rate, so a
+   * caller that was looked up late can't impose an outdated rate on the others.
+   */
+  RateQuota at(long idsPerSecond) {
+    return idsPerSecond == perSecond ? this : new RateQuota(owner, idsPerSecond, balance);
   }
 
   long perSecond() {
@@ -33,23 +41,20 @@ final class RateQuota implements IdQuota {
   }
 
   @Override
-  public synchronized Result<Long> tryTake(int count) {
-    long now = ticker.nanos();
-    left = Math.min((double) perSecond, left + (now - lastNanos) / NANOS_PER_SECOND * perSecond);
-    lastNanos = now;
+  public Result<Long> tryTake(int count) {
+    double left = balance.take(count, perSecond);
     if (left <= 0) {
       return Result.failure(
           Problem.limited(
               "%s may have %d IDs a second from each node".formatted(owner, perSecond),
               (int) Math.min(Integer.MAX_VALUE, 1 + (long) (-left / perSecond))));
     }
-    left -= count;
     return GRANTED;
   }
 
   @Override
-  public synchronized void refund(int count, long day) {
-    left += count;
+  public void refund(int count, long day) {
+    balance.refund(count);
   }
 
   @Override
@@ -60,5 +65,31 @@ final class RateQuota implements IdQuota {
   @Override
   public IdQuota rate() {
     return this;
+  }
+
+  private static final class Balance {
+    private final Ticker ticker;
+    private double left;
+    private long lastNanos;
+
+    Balance(long left, Ticker ticker) {
+      this.ticker = ticker;
+      this.left = left;
+      this.lastNanos = ticker.nanos();
+    }
+
+    /** Returns what was left, and charges the IDs if that is positive. */
+    synchronized double take(int count, long perSecond) {
+      long now = ticker.nanos();
+      double before =
+          Math.min((double) perSecond, left + (now - lastNanos) / NANOS_PER_SECOND * perSecond);
+      lastNanos = now;
+      left = before > 0 ? before - count : before;
+      return before;
+    }
+
+    synchronized void refund(int count) {
+      left += count;
+    }
   }
 }
