@@ -1,4 +1,7 @@
-/** The implementations of {@link io.tidemark.core.state.Store}: one on LMDB and one in memory. */
+/**
+ * The implementations of {@link io.tidemark.core.state.Store}: one on LMDB, one that adds RocksDB
+ * for the history, and one in memory.
+ */
 @NullMarked
 package io.tidemark.store;
 

@@ -14,9 +14,9 @@ import tools.jackson.databind.ObjectMapper;
 import tools.jackson.dataformat.cbor.CBORMapper;
 
 /**
- * The RPCs of the peer exchange, each a unary gRPC method with CBOR payloads. The protocol version
- * is part of the service name, so a node with another version returns UNIMPLEMENTED. Fields may be
- * added within a version, because unknown fields are ignored.
+ * The RPCs of the peer exchange: gRPC methods with CBOR payloads, all unary except {@link
+ * #COUNTERS}. The protocol version is part of the service name, so a node with another version
+ * returns UNIMPLEMENTED. Fields may be added within a version, because unknown fields are ignored.
  *
  * @param <Q> request
  * @param <A> response

@@ -13,7 +13,7 @@ import java.util.concurrent.ConcurrentHashMap;
  * section 6.4). The read index is the commit index, confirmed by a majority that knows no later
  * term.
  *
- * <p>Ratis 3.3.0 implements this too, but it returns an index that it has confirmed once without
+ * <p>Ratis 3.3.1 implements this too, but it returns an index that it has confirmed once without
  * contacting the followers again (ReadIndexHeartbeats.ackedCommitIndex). A deposed leader that has
  * not noticed yet would serve stale reads. This class contacts the voters in every round.
  *
