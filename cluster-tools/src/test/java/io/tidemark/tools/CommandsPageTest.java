@@ -6,6 +6,8 @@ import io.tidemark.server.Member;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
@@ -26,7 +28,7 @@ final class CommandsPageTest {
 
       <!-- CommandsPageTest generates this page from the help texts. -->
 
-      Add `--help` to any command for its arguments, options and examples.
+      Add `--help` to any command or subcommand for what it does, its options and examples.
 
       An empty option or argument is a usage error, so that an unset variable in `--tenant "$CUSTOMER"` can't select another tenant.
       It is accepted only where it has a meaning, as in a reason, a search or an open date range. An empty `TIDEMARK_TENANT` counts as unset.
@@ -41,7 +43,14 @@ final class CommandsPageTest {
   @Test
   void thePageListsEveryCommand() throws IOException {
     StringBuilder page = new StringBuilder(INTRODUCTION);
-    appendSubcommands(Tidemark.commandLine(NEVER_STARTED, Map.of()), "", page);
+    for (CommandLine command : visibleSubcommands(Tidemark.commandLine(NEVER_STARTED, Map.of()))) {
+      CommandSpec spec = command.getCommandSpec();
+      page.append("- `%s`: %s\n".formatted(spec.qualifiedName(), summary(spec.usageMessage())));
+      List<String> below = namesBelow(command);
+      if (!below.isEmpty()) {
+        page.append("  - `%s`\n".formatted(String.join("`, `", below)));
+      }
+    }
     if (Boolean.getBoolean("golden.write")) {
       Files.writeString(PAGE, page);
     }
@@ -49,16 +58,22 @@ final class CommandsPageTest {
         page.toString(), Files.readString(PAGE), "regenerate the page with -Dgolden.write=true");
   }
 
-  private static void appendSubcommands(CommandLine parent, String indent, StringBuilder page) {
+  private static List<CommandLine> visibleSubcommands(CommandLine parent) {
     // A command is listed once more for each of its aliases.
-    for (CommandLine command : parent.getSubcommands().values().stream().distinct().toList()) {
-      CommandSpec spec = command.getCommandSpec();
-      if (!spec.usageMessage().hidden() && !spec.helpCommand()) {
-        page.append(
-            "%s- `%s`: %s\n".formatted(indent, spec.qualifiedName(), summary(spec.usageMessage())));
-        appendSubcommands(command, indent + "  ", page);
-      }
+    return parent.getSubcommands().values().stream()
+        .distinct()
+        .filter(command -> !command.getCommandSpec().usageMessage().hidden())
+        .filter(command -> !command.getCommandSpec().helpCommand())
+        .toList();
+  }
+
+  private static List<String> namesBelow(CommandLine parent) {
+    List<String> names = new ArrayList<>();
+    for (CommandLine command : visibleSubcommands(parent)) {
+      names.add(command.getCommandName());
+      namesBelow(command).forEach(name -> names.add(command.getCommandName() + " " + name));
     }
+    return names;
   }
 
   /** Returns the first sentence of a command's help. */
