@@ -42,7 +42,13 @@ final class RollingRestartIT {
       assertEquals(List.of(), load.failures());
     }
     for (RealNode node : cluster.nodes()) {
-      assertTrue(node.cluster().path("members").get(0).path("incarnation").asLong() > 3);
+      assertTrue(
+          node.cluster()
+                  .path("members")
+                  .get(cluster.nodes().indexOf(node))
+                  .path("incarnation")
+                  .asLong()
+              > 3);
     }
   }
 }
