@@ -310,7 +310,11 @@ public final class HttpServer {
         // Netty treats a truncated compressed body as complete, or even as empty, and an empty body
         // is a valid request here. Requests are small anyway.
         entry(netty + "request-decompression-enabled", false),
-        entry(netty + "compression-threshold", -1));
+        entry(netty + "compression-threshold", -1),
+        // RouteInvoker reads and writes the bodies. The router would still introspect all their
+        // types.
+        entry("jackson.serialization-features.EAGER_SERIALIZER_FETCH", false),
+        entry("jackson.deserialization-features.EAGER_DESERIALIZER_FETCH", false));
   }
 
   private static IOException bindFailure(String host, int port, ServerStartupException e) {
