@@ -10,12 +10,16 @@ import io.tidemark.tools.client.ApiCall;
 import io.tidemark.tools.client.ApiClient;
 import io.tidemark.tools.client.ApiResult;
 import io.tidemark.tools.client.Endpoint;
+import io.tidemark.tools.definitions.DefinitionsException;
+import io.tidemark.tools.definitions.DefinitionsFile;
 import io.tidemark.tools.demo.DemoDirectory;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.Writer;
 import java.net.InetSocketAddress;
 import java.net.Socket;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -46,7 +50,8 @@ final class TrainCommand implements Callable<Integer> {
   }
 
   @Override
-  public Integer call() throws IOException, InterruptedException, StartRefusedException {
+  public Integer call()
+      throws IOException, InterruptedException, StartRefusedException, DefinitionsException {
     readServerCommand();
     try (DemoDirectory directory = DemoDirectory.open(null);
         TrainingCluster cluster = new TrainingCluster(start, directory.path())) {
@@ -55,12 +60,20 @@ final class TrainCommand implements Callable<Integer> {
         result = trainAll(List.of(cluster.startIssuer()));
       }
       if (result == ExitCode.OK) {
+        applyDefinitions(new ApiClient(cluster.endpoints()), directory.path());
         takeSnapshots(new ApiClient(cluster.endpoints()));
         // Also train a restart from a checkpoint.
         result = cluster.restartWithTls() ? trainAll(cluster.endpoints()) : ExitCode.FAILED;
       }
       return result.code();
     }
+  }
+
+  /** A test node does this before it reports that it serves. */
+  private static void applyDefinitions(ApiClient client, Path directory)
+      throws IOException, DefinitionsException {
+    String yaml = "tenants: {default: {namespaces: {planned: {kind: sequence, start: 10}}}}";
+    DefinitionsFile.read(Files.writeString(directory.resolve("ids.yaml"), yaml)).applyTo(client);
   }
 
   private static void takeSnapshots(ApiClient client) {

@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -60,7 +61,11 @@ final class SingleNodeRun {
     ParentWatch.start(this::onShutdown);
     int code = ExitCode.FAILED.code();
     try {
-      code = (dataDir == null ? runInScratch(ports, environment) : runIn(dataDir, ports)).code();
+      code =
+          (dataDir == null
+                  ? runInScratch(ports, environment)
+                  : runIn(dataDir, ports, UnaryOperator.identity()))
+              .code();
     } catch (StartRefusedException e) {
       screen.say(String.valueOf(e.getMessage()));
       code = e.kind().exitCode();
@@ -85,11 +90,11 @@ final class SingleNodeRun {
     String given = environment.getOrDefault("TMPDIR", "");
     Path temporary = Path.of(given.isEmpty() ? System.getProperty("java.io.tmpdir") : given);
     try (ScratchDirectory scratch = ScratchDirectory.create(temporary)) {
-      return runIn(scratch.path(), ports);
+      return runIn(scratch.path(), ports, NodeConfig::asTemporary);
     }
   }
 
-  private ExitCode runIn(Path given, DemoPorts ports)
+  private ExitCode runIn(Path given, DemoPorts ports, UnaryOperator<NodeConfig> lifetime)
       throws IOException, InterruptedException, StartRefusedException {
     Path directory = DemoDirectory.open(given).path();
     try (ReservedPorts reserved = new ReservedPorts()) {
@@ -107,7 +112,7 @@ final class SingleNodeRun {
               redis == null ? null : reserved.resolve(redis),
               directory);
       return switch (NodeConfigLoader.load("", node.settings(List.of(node)), Map.of())) {
-        case LoadedConfig.Valid valid -> serve(valid.config(), node, directory);
+        case LoadedConfig.Valid valid -> serve(lifetime.apply(valid.config()), node, directory);
         case LoadedConfig.Refused refused -> {
           refused.faults().forEach(screen::say);
           yield ExitCode.USAGE;

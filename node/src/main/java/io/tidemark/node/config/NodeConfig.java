@@ -57,6 +57,8 @@ public record NodeConfig(
    * @param skipEntry a log entry to skip because it fails on every member
    * @param move whether addresses in {@code peers} are meant to differ from the recorded ones
    * @param stepLimitMillis the step limit of replicated time for a cluster that has none of its own
+   * @param temporary whether the cluster begins and ends with this process, so that no member of an
+   *     earlier one can exist
    */
   public record StartOptions(
       @Nullable String join,
@@ -64,11 +66,18 @@ public record NodeConfig(
       @Nullable Path rootKeyFile,
       Optional<LogPosition> skipEntry,
       Move move,
-      OptionalLong stepLimitMillis) {
+      OptionalLong stepLimitMillis,
+      boolean temporary) {
 
     public static final StartOptions DEFAULT =
         new StartOptions(
-            null, Discovery.FOUNDER, null, Optional.empty(), Move.NONE, OptionalLong.empty());
+            null,
+            Discovery.FOUNDER,
+            null,
+            Optional.empty(),
+            Move.NONE,
+            OptionalLong.empty(),
+            false);
 
     /** Returns the root key file, unless there is none or it was deleted after use. */
     public @Nullable Path existingRootKeyFile() {
@@ -92,6 +101,34 @@ public record NodeConfig(
       throw new IllegalArgumentException(
           "this node's name '%s' is not among the peers %s".formatted(name, peers.keySet()));
     }
+  }
+
+  /** Returns a copy for a node whose files are deleted when its process ends. */
+  public NodeConfig asTemporary() {
+    StartOptions options =
+        new StartOptions(
+            start.join(),
+            start.discovery(),
+            start.rootKeyFile(),
+            start.skipEntry(),
+            start.move(),
+            start.stepLimitMillis(),
+            true);
+    return new NodeConfig(
+        name,
+        dataDir,
+        ports,
+        raft,
+        peers,
+        options,
+        limits,
+        backup,
+        peerTls,
+        upgrade,
+        outboundCaFile,
+        masterKeys,
+        zones,
+        archive);
   }
 
   /**

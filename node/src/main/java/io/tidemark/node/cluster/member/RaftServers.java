@@ -40,6 +40,7 @@ final class RaftServers {
   static final long STAGING_MILLIS_MAX = 30_000;
 
   private static final long FIRST_ELECTION_MILLIS_MIN = 150;
+  private static final TimeDuration SOLE_ELECTION = TimeDuration.valueOf(10, TimeUnit.MILLISECONDS);
 
   private RaftServers() {}
 
@@ -99,14 +100,26 @@ final class RaftServers {
                 limits.getInt(Limit.ELECTION_MILLIS_MAX),
                 limits.getInt(Limit.LOG_SEGMENT_BYTES))
             .toProperties();
-    // Widens the range: nodes that start together would time out together and split the vote.
-    RaftServerConfigKeys.Rpc.setFirstElectionTimeoutMin(
-        properties, TimeDuration.valueOf(FIRST_ELECTION_MILLIS_MIN, TimeUnit.MILLISECONDS));
+    if (isSoleFounder(setup.identity())) {
+      RaftServerConfigKeys.Rpc.setFirstElectionTimeoutMin(properties, SOLE_ELECTION);
+      RaftServerConfigKeys.Rpc.setFirstElectionTimeoutMax(properties, SOLE_ELECTION.multiply(2));
+    } else {
+      // Widens the range: nodes that start together would time out together and split the vote.
+      RaftServerConfigKeys.Rpc.setFirstElectionTimeoutMin(
+          properties, TimeDuration.valueOf(FIRST_ELECTION_MILLIS_MIN, TimeUnit.MILLISECONDS));
+    }
     RaftServerConfigKeys.setStagingTimeout(
         properties, TimeDuration.valueOf(STAGING_MILLIS_MAX, TimeUnit.MILLISECONDS));
     GrpcConfigKeys.Server.setHost(properties, setup.config().raft().host());
     GrpcConfigKeys.Server.setPort(properties, setup.config().raft().port());
     return properties;
+  }
+
+  /** Once a node has registered, its log may name members that its identity file doesn't yet. */
+  private static boolean isSoleFounder(Identity identity) {
+    return identity.phase() == Identity.Phase.FORMED
+        && identity.incarnation() == 0
+        && identity.members().peers().size() == 1;
   }
 
   /**

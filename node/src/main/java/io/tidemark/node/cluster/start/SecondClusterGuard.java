@@ -31,8 +31,8 @@ import org.slf4j.LoggerFactory;
  *       it.
  * </ol>
  *
- * <p>A restored cluster is exempt from 2 and 3: it replaces the old one on purpose. Used by the
- * starting thread, and then by one other.
+ * <p>A restored cluster is exempt from 2 and 3: it replaces the old one on purpose. A temporary
+ * node doesn't wait. Used by the starting thread, and then by one other.
  */
 public final class SecondClusterGuard {
 
@@ -153,7 +153,9 @@ public final class SecondClusterGuard {
   }
 
   private void listen(long millis) throws InterruptedException {
-    TimeUnit.MILLISECONDS.sleep(millis - listenedMillis());
+    if (!config.start().temporary()) {
+      TimeUnit.MILLISECONDS.sleep(millis - listenedMillis());
+    }
   }
 
   private long listenedMillis() {

@@ -81,6 +81,25 @@ final class SecondClusterGuardTest {
   }
 
   @Test
+  void onlyATemporaryFounderDoesNotWaitForCalls() throws Exception {
+    NodeConfig sole =
+        NodeConfigs.of(
+            SELF,
+            root,
+            new HostPort("h1", 8080),
+            ADDRESS,
+            new TreeMap<>(Map.of(SELF, ADDRESS)),
+            null);
+    Thread.currentThread().interrupt(); // Ends the first wait.
+
+    new SecondClusterGuard(sole.asTemporary(), directory, calls, () -> nanos).listenWhileEmpty();
+
+    assertThrows(
+        InterruptedException.class,
+        new SecondClusterGuard(sole, directory, calls, () -> nanos)::listenWhileEmpty);
+  }
+
+  @Test
   void aProbeStopsAFounderThatHasNotServedYetAlsoAtItsNextStart() throws Exception {
     form(false);
     calls.record(new MemberCall(OTHER, "n4", PROBE, ADDRESS));
