@@ -59,6 +59,7 @@ final class EmptyArgumentsTest {
       gaps --to
       gaps explain LAST
       key create --description
+      key update --description
       namespace continue --reason
       namespace list --search
       namespace raise --reason

@@ -110,6 +110,7 @@ final class LayeringTest {
   private static final String CLOCK = "io.tidemark.clock";
   private static final String SETTINGS = "io.tidemark.node.config";
   private static final String REQUESTS = "io.tidemark.node.service..";
+  private static final String JUNIT_EXTENSION = "io.tidemark.client.Tidemark(Extension|Test)";
   private static final String CLIENT = "io.tidemark.client..";
   private static final String RAFT = "org.apache.ratis..";
   private static final String LMDB = "org.lmdbjava..";
@@ -185,6 +186,8 @@ final class LayeringTest {
       noClasses()
           .that()
           .resideInAPackage(CLIENT)
+          .and()
+          .haveNameNotMatching(JUNIT_EXTENSION)
           .should()
           .dependOnClassesThat(
               not(
@@ -195,6 +198,18 @@ final class LayeringTest {
                           "org.jspecify.annotations",
                           CLIENT)
                       .or(PRIMITIVES)));
+
+  /** JUnit is an optional dependency. */
+  @ArchTest
+  static final ArchRule theClientWorksWithoutItsJunitExtension =
+      noClasses()
+          .that()
+          .resideInAPackage(CLIENT)
+          .and()
+          .haveNameNotMatching(JUNIT_EXTENSION)
+          .should()
+          .dependOnClassesThat()
+          .haveNameMatching(JUNIT_EXTENSION);
 
   @ArchTest
   static final ArchRule theCoreAndTheLayoutsDoNotAccessTheEnvironment =

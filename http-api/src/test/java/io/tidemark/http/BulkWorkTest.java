@@ -25,6 +25,7 @@ final class BulkWorkTest {
       Set.of(
           "GET /logs",
           "GET /v1/compensations",
+          "GET /v1/definitions",
           "GET /v1/destinations",
           "GET /v1/events",
           "GET /v1/keys",

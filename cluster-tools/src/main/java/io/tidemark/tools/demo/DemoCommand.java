@@ -61,7 +61,7 @@ public final class DemoCommand implements Callable<Integer> {
       description =
           "Keep the nodes' data here for later runs (default: a temporary directory,"
               + " deleted on exit).")
-  private @Nullable Path dataDir;
+  private @Nullable Path demoDirectory;
 
   @Option(
       names = "--http-port",
@@ -134,7 +134,7 @@ public final class DemoCommand implements Callable<Integer> {
                 screen,
                 node -> new DemoSetup(List.of(node), access, definitions, null),
                 System::nanoTime)
-            .run(ports, dataDir, environment)
+            .run(ports, demoDirectory, environment)
         : runCluster(ports, screen, definitions);
   }
 
@@ -148,7 +148,7 @@ public final class DemoCommand implements Callable<Integer> {
               ExitCode.FAILED,
               "no distribution to start nodes from; use the launcher: ./tidemark demo"));
     }
-    DemoDirectory directory = DemoDirectory.open(dataDir);
+    DemoDirectory directory = DemoDirectory.open(demoDirectory);
     List<DemoNode> cluster = new ArrayList<>();
     for (int i = 0; i < nodes; i++) {
       Integer redis = redisPort == null ? null : redisPort + i;
@@ -176,18 +176,18 @@ public final class DemoCommand implements Callable<Integer> {
         .ifPresent(mistake -> {
           throw usage(mistake);
         });
-    if (dataDir == null) {
+    if (demoDirectory == null) {
       return;
     }
-    if (nodes == 1 && Files.exists(dataDir.resolve("n2"))) {
+    if (nodes == 1 && Files.exists(demoDirectory.resolve("n2"))) {
       throw usage(
           "%s has the data of several nodes; leave out --nodes 1, or choose another --data-dir"
-              .formatted(dataDir));
+              .formatted(demoDirectory));
     }
-    if (nodes > 1 && Files.exists(dataDir.resolve(SingleNodeRun.RAFT_PORT_FILE))) {
+    if (nodes > 1 && Files.exists(demoDirectory.resolve(SingleNodeRun.RAFT_PORT_FILE))) {
       throw usage(
           "%s has the data of one node; add --nodes 1, or choose another --data-dir"
-              .formatted(dataDir));
+              .formatted(demoDirectory));
     }
   }
 
