@@ -110,7 +110,8 @@ final class LayeringTest {
   private static final String CLOCK = "io.tidemark.clock";
   private static final String SETTINGS = "io.tidemark.node.config";
   private static final String REQUESTS = "io.tidemark.node.service..";
-  private static final String JUNIT_EXTENSION = "io.tidemark.client.Tidemark(Extension|Test)";
+  private static final String JUNIT_EXTENSION =
+      "io.tidemark.client.(TidemarkExtension|TidemarkTest|TestTenant.*)";
   private static final String CLIENT = "io.tidemark.client..";
   private static final String RAFT = "org.apache.ratis..";
   private static final String LMDB = "org.lmdbjava..";
