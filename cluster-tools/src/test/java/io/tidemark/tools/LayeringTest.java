@@ -111,7 +111,7 @@ final class LayeringTest {
   private static final String SETTINGS = "io.tidemark.node.config";
   private static final String REQUESTS = "io.tidemark.node.service..";
   private static final String JUNIT_EXTENSION =
-      "io.tidemark.client.(TidemarkExtension|TidemarkTest|TestTenant.*)";
+      "io.tidemark.client.(TidemarkExtension|TidemarkTest|Test[A-Z].*)";
   private static final String CLIENT = "io.tidemark.client..";
   private static final String RAFT = "org.apache.ratis..";
   private static final String LMDB = "org.lmdbjava..";
