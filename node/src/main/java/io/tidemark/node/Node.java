@@ -314,13 +314,13 @@ public final class Node implements NodeServices {
 
   @Override
   public @Nullable Result<IdText> tryIssue(IssueRequest request, IdText text) {
-    Serving open = servingClients();
+    Serving open = issuing();
     return open == null ? Result.failure(notReady()) : open.tryIssue(request, text);
   }
 
   @Override
   public CompletableFuture<Result<IssuedIds>> issue(IssueRequest request, BlockingRunner blocking) {
-    Serving open = servingClients();
+    Serving open = issuing();
     return open == null || draining
         ? CompletableFuture.completedFuture(Result.failure(notServing()))
         : open.issue(request, blocking);
@@ -374,8 +374,8 @@ public final class Node implements NodeServices {
     if (isDraining()) {
       return draining ? Issuance.STOPPING : DrainService.drained(config.name());
     }
-    Serving open = servingClients();
-    if (open == null || !open.issuance().isOpen()) {
+    Serving open = issuing();
+    if (open == null) {
       return notReady();
     }
     Optional<String> stall = stall(_ -> true);
@@ -394,6 +394,12 @@ public final class Node implements NodeServices {
   private @Nullable Serving servingClients() {
     Serving open = servingIfInitialized();
     return open == null || !open.hasMinimumLevel() ? null : open;
+  }
+
+  /** Returns the serving part, or null until it has caught up and issues IDs. */
+  private @Nullable Serving issuing() {
+    Serving open = servingClients();
+    return open == null || !open.issuance().isOpen() ? null : open;
   }
 
   private Problem notServing() {
