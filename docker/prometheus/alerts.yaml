@@ -544,16 +544,15 @@ groups:
       # Other refusals count, because a slow node causes them too.
       - record: tidemark:failures:rate5m
         expr: >-
-          clamp_min(sum(rate(tidemark_http_requests_total{job="tidemark", tenant!~"_monitoring|_forwarded|_pending_token", status=~"5..", status!="507"}[5m]))
+          clamp_min(sum(rate(tidemark_http_requests_total{job="tidemark", tenant!~"_monitoring|_forwarded|_pending_token|_not_serving", status=~"5..", status!="507"}[5m]))
           - (sum(rate(tidemark_client_refusals_total{job="tidemark", kind="long_poll"}[5m])) or vector(0))
-          + (sum(rate(tidemark_redis_failures_total{job="tidemark"}[5m])) or vector(0))
-          - (sum(rate(tidemark_not_serving_refusals_total{job="tidemark"}[5m])) or vector(0)), 0)
+          + (sum(rate(tidemark_redis_failures_total{job="tidemark"}[5m])) or vector(0)), 0)
         labels: {job: tidemark}
 
       # Callers' errors are left out, so that a flood of them can't hide failures.
       - record: tidemark:requests:rate5m
         expr: >-
-          clamp_min(sum(rate(tidemark_http_requests_total{job="tidemark", tenant!~"_monitoring|_forwarded|_pending_token", status!~"4..|507"}[5m]))
+          clamp_min(sum(rate(tidemark_http_requests_total{job="tidemark", tenant!~"_monitoring|_forwarded|_pending_token|_not_serving", status!~"4..|507"}[5m]))
           - (sum(rate(tidemark_client_refusals_total{job="tidemark", kind="long_poll"}[5m])) or vector(0)), 0)
           + (sum(rate(tidemark_redis_failures_total{job="tidemark"}[5m])) or vector(0))
           + (sum(rate(tidemark_redis_commands_total{job="tidemark", result="granted"}[5m])) or vector(0))

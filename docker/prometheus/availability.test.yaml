@@ -141,8 +141,6 @@ tests:
     input_series:
       - {series: 'tidemark_raft_leader_known{job="tidemark", node="n1"}', values: '1x180'}
       - {series: 'tidemark_http_requests_total{job="tidemark", node="n1", status="200", tenant="default"}', values: '0+1000x180'}
-      - {series: 'tidemark_http_requests_total{job="tidemark", node="n1", status="503", tenant="default"}', values: '0x60 500x120'}
-      - {series: 'tidemark_redis_failures_total{job="tidemark", node="n1"}', values: '0x60 200x120'}
-      - {series: 'tidemark_not_serving_refusals_total{job="tidemark", node="n1"}', values: '0x60 700x120'}
+      - {series: 'tidemark_http_requests_total{job="tidemark", node="n1", status="503", tenant="_not_serving"}', values: '0x60 500x120'}
     promql_expr_test:
       - {expr: 'count_over_time(ALERTS{alertstate="firing"}[1h])', eval_time: 90m, exp_samples: []}

@@ -11,7 +11,6 @@ import io.tidemark.http.edge.RecentRequests;
 import io.tidemark.http.edge.RequestLogScope;
 import io.tidemark.http.edge.ServerErrorLog;
 import io.tidemark.http.problem.HttpProblems;
-import io.tidemark.node.operate.meter.NotServingRefusals;
 import io.tidemark.node.service.request.Problem;
 import io.tidemark.node.service.request.RequestContext;
 import io.tidemark.node.service.request.RequestProgress;
@@ -31,7 +30,6 @@ final class CommandLog {
   private final Counter succeeded;
   private final Counter refused;
   private final Counter failures;
-  private final Counter notServing;
 
   /**
    * Registers the metrics.
@@ -42,10 +40,10 @@ final class CommandLog {
     this.ticker = ticker;
     this.succeeded = commands(registry, "granted");
     this.refused = commands(registry, "refused");
-    this.notServing = NotServingRefusals.counter(registry);
     this.failures =
         Counter.builder("tidemark.redis.failures")
-            .description("Refused Redis commands that would have had the HTTP status 500 or 503")
+            .description(
+                "Redis commands that a serving node refused with the HTTP status 500 or 503")
             .register(registry);
     Gauge.builder("tidemark.redis.connections", connections::getAsInt)
         .description("Open connections to the Redis port")
@@ -123,13 +121,11 @@ final class CommandLog {
     refused.increment(commands);
     ServerErrorLog.write(problem, entry.command(), entry.key(), entry.requestId(), null);
     int status = problem.code().status();
-    // Anyone can make up a token whose key is pending.
+    // Anyone can make up a token whose key is pending, and every restart refuses some commands.
     if ((status == INTERNAL_ERROR || status == UNAVAILABLE)
-        && problem.code() != Problem.Code.TOKEN_KEY_PENDING) {
+        && problem.code() != Problem.Code.TOKEN_KEY_PENDING
+        && !problem.isNotServing()) {
       failures.increment(commands);
-    }
-    if (NotServingRefusals.includes(problem)) {
-      notServing.increment(commands);
     }
     note(entry, session, status);
     if (AccessLog.isEnabled()) {

@@ -428,8 +428,7 @@ final class ConnectionHandlerTest {
     node.problem = Problem.unavailable(Problem.Code.DRAINING, "it stops");
 
     assertRefused("TRYAGAIN draining: it stops", "INCR n");
-    assertEquals(2, registry.get("tidemark.redis.failures").counter().count());
-    assertEquals(2, registry.get("tidemark.not.serving.refusals").counter().count());
+    assertEquals(0, registry.get("tidemark.redis.failures").counter().count());
     assertFalse(channel.isActive());
   }
 

@@ -20,7 +20,6 @@ import io.tidemark.http.edge.Credentials;
 import io.tidemark.http.edge.ResponseFactory;
 import io.tidemark.http.edge.ServerErrorLog;
 import io.tidemark.http.problem.HttpProblems;
-import io.tidemark.node.operate.meter.NotServingRefusals;
 import io.tidemark.node.service.request.Problem;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
@@ -120,7 +119,7 @@ record HttpReply(
         PROBLEM,
         body,
         extraName == null ? Map.of() : Map.of(extraName, extraValue),
-        NotServingRefusals.includes(error));
+        error.isNotServing());
   }
 
   /** Returns a copy with the given additional headers. */

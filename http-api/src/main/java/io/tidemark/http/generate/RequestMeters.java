@@ -1,12 +1,10 @@
 package io.tidemark.http.generate;
 
-import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.netty.handler.codec.http.HttpRequest;
 import io.tidemark.core.value.TenantId;
 import io.tidemark.http.edge.ForwardedClient;
-import io.tidemark.node.operate.meter.NotServingRefusals;
 import io.tidemark.node.service.request.Caller;
 import io.tidemark.node.service.request.Credential;
 import java.util.List;
@@ -45,12 +43,12 @@ public final class RequestMeters {
   private final Counts pendingTokens;
   private final Counts forwarded;
   private final Counts monitoring;
-  private final Counter notServing;
+  private final Counts notServing;
 
   /** Registers the series that every node has. */
   public RequestMeters(MeterRegistry registry) {
     this.registry = registry;
-    this.notServing = NotServingRefusals.counter(registry);
+    this.notServing = new Counts(registry, "_not_serving");
     this.otherTenants = new Counts(registry, "_other");
     this.unknown = new Counts(registry, "_unknown");
     this.pendingTokens = new Counts(registry, "_pending_token");
@@ -87,10 +85,8 @@ public final class RequestMeters {
   /** Counts a response to {@code /generate}. */
   void count(HttpRequest head, @Nullable Caller caller, HttpReply reply) {
     Counts counts = of(head, caller);
-    counts.add(reply.status().code(), 1);
-    if (reply.notServing() && counts != forwarded && counts != pendingTokens) {
-      notServing.increment();
-    }
+    // Every restart has such refusals, and they must not use the error budget.
+    (reply.notServing() && counts != forwarded ? notServing : counts).add(reply.status().code(), 1);
   }
 
   /** Returns the counts of health probes and scrapes, which say nothing about the uptime. */

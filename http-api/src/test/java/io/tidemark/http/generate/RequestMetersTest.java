@@ -55,14 +55,17 @@ final class RequestMetersTest {
   }
 
   @Test
-  void refusalsOfANodeThatIsNotServingAreCountedIfTheyUseTheErrorBudget() {
+  void refusalsOfANodeThatIsNotServingAreCountedApart() {
     for (boolean notServing : new boolean[] {true, false}) {
       meters.count(head, Caller.ANYONE, unavailable(notServing));
     }
     head.headers().set(ForwardedClient.HEADER, "signed");
     meters.count(head, Caller.ANYONE, unavailable(true));
 
-    assertEquals(1, registry.get("tidemark.not.serving.refusals").counter().count());
+    for (String tenant : new String[] {"_not_serving", "default", "_forwarded"}) {
+      var refusals = registry.get("tidemark.http.requests").tags("status", "503", "tenant", tenant);
+      assertEquals(1, refusals.functionCounter().count(), tenant);
+    }
   }
 
   private static HttpReply unavailable(boolean notServing) {

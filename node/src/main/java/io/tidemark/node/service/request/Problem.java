@@ -26,6 +26,11 @@ public record Problem(
     faults = List.copyOf(faults);
   }
 
+  /** Returns whether the node is starting, drained or stopping, so that clients go to another. */
+  public boolean isNotServing() {
+    return code == Code.DRAINING || code == Code.NOT_READY;
+  }
+
   /** Returns a problem for a request that had no effect and would fail again. */
   public static Problem refused(Code code, String detail) {
     return new Problem(code, detail, Effect.REFUSED, false, 0, List.of());
