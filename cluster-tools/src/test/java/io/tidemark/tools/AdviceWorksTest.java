@@ -302,6 +302,27 @@ final class AdviceWorksTest {
   }
 
   @Test
+  void aPlanSaysHowToBringBackADeletedTenant() throws IOException {
+    node.ok("tenant put planned");
+    node.ok("namespace put a kind=ulid --tenant planned");
+    node.ok("namespace delete a --yes --tenant planned");
+    node.ok("tenant delete planned --yes");
+    String apply =
+        "definitions apply --dry-run "
+            + Files.writeString(directory.resolve("ids.yaml"), "tenants: {planned: {}}");
+
+    node.follow(
+        node.ok(apply)
+            .out()
+            .lines()
+            .filter(line -> line.contains("undelete"))
+            .findFirst()
+            .orElseThrow());
+
+    node.ok(apply + " --exit-code");
+  }
+
+  @Test
   void aDeletedNamespaceComesBack() {
     sequence("previewed", "template=P{seq}");
     node.ok("namespace delete previewed --yes" + SHOP);

@@ -113,6 +113,7 @@ final class Markers implements AutoCloseable {
     writeSeriesAndImports();
     writeUnprintedSeries();
     writeReasons();
+    writeKeyUpdate();
     Set<String> forgotten = TextFields.of(ok(node.get("/openapi.json")));
     forgotten.removeAll(everything.names());
     assertEquals(Set.of(), forgotten, "write a marker into these, or exempt them in TextFields");
@@ -183,6 +184,11 @@ final class Markers implements AutoCloseable {
     put(
         "/v1/worker-pools/<worker-pools/{name}>/leases/<leases/{holder}>",
         "{\"bits\":10,\"ttl\":\"10m\"}");
+  }
+
+  private void writeKeyUpdate() {
+    String id = post("/v1/keys", "{\"grants\":[{\"role\":\"reader\"}]}").path("id").asString();
+    send("PATCH", "/v1/keys/" + id, "{\"description\":\"<KeyUpdateRequest.description>\"}");
   }
 
   private void writeAccess(boolean withClaims) throws JOSEException {

@@ -21,6 +21,7 @@ final class TextFields {
       corrects_namespace query.allow_jump query.allow_missing_refs query.dry_run query.encoding
       SeriesSeed.last query.from query.spelling query.unambiguous query.update query.year
       query.allow_mostly_cancelled query.allow_unusual_dates query.immediate_retention query.overwrite
+      query.planned_namespaces query.planned_tenant query.replace
       """;
 
   /** Fields that only select something which another field has stored, or that are not stored. */
