@@ -16,10 +16,8 @@ import java.util.TreeMap;
  * time from healing until all nodes serve, and the outcomes of requests to affected nodes.
  */
 public final class Recovery implements Checker {
-  /** A start after a crash is late if it exceeds both this and a multiple of a plain start. */
+  /** A start after a crash is late if it exceeds this, scaled by the machine's slowdown. */
   private static final double START_MILLIS_MAX = 10_000;
-
-  private static final double PLAIN_STARTS_MAX = 1.5;
 
   private final Map<String, List<Double>> reservations = new TreeMap<>();
   private final Map<String, List<Double>> recoveries = new TreeMap<>();
@@ -33,6 +31,9 @@ public final class Recovery implements Checker {
   private String fault = "";
   private double woundedMillis = -1;
   private boolean reserved;
+  private double slowdown = 1;
+  private double slowdownMax = 1;
+  private long lateStarts;
 
   @Override
   public String name() {
@@ -56,15 +57,19 @@ public final class Recovery implements Checker {
         boolean struck = !operation.value().path("struck").asString().equals("false");
         (struck ? counts : missed).merge(fault, 1L, Long::sum);
         woundedMillis = operation.millis();
+        slowdown = operation.value().path("slowdown").asDouble(1);
+        slowdownMax = Math.max(slowdownMax, slowdown);
         reserved = false;
         affected.clear();
         operation.value().path("nodes").forEach(node -> affected.add(node.asString()));
         requestTimes.clear();
       }
       case "recovered" -> {
-        recoveries
-            .computeIfAbsent(fault, name -> new ArrayList<>())
-            .add(operation.value().path("millis").asDouble());
+        double millis = operation.value().path("millis").asDouble();
+        recoveries.computeIfAbsent(fault, name -> new ArrayList<>()).add(millis);
+        if (fault.equals("kill-all") && millis > START_MILLIS_MAX * slowdown) {
+          lateStarts++;
+        }
         withoutReservation.merge(fault, reserved ? 0L : 1L, Long::sum);
         woundedMillis = -1;
       }
@@ -104,19 +109,11 @@ public final class Recovery implements Checker {
       findings.figure("hurt_answered." + name, responses[0]);
       findings.figure("hurt_refused." + name, responses[1]);
     });
-    countLateStarts();
-    return findings.verdict();
-  }
-
-  /** Startup is CPU-bound, so only a start on the same cores and under the same load compares. */
-  private void countLateStarts() {
-    List<Double> plain = recoveries.get("restart-all");
-    List<Double> crashed = recoveries.get("kill-all");
-    if (plain != null && crashed != null) {
-      double bound = Math.max(START_MILLIS_MAX, PLAIN_STARTS_MAX * median(plain));
-      findings.figure(
-          "late_starts.kill-all", crashed.stream().filter(millis -> millis > bound).count());
+    if (counts.containsKey("kill-all")) {
+      findings.figure("late_starts.kill-all", lateStarts);
+      findings.figure("slowdown_max.kill-all", slowdownMax);
     }
+    return findings.verdict();
   }
 
   private static double median(List<Double> values) {

@@ -5,6 +5,7 @@ import io.tidemark.jepsen.db.Node;
 import io.tidemark.jepsen.nemesis.Fault.Damage;
 import io.tidemark.jepsen.nemesis.Fault.Injection;
 import io.tidemark.jepsen.nemesis.Fault.Need;
+import io.tidemark.jepsen.os.Machine;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -31,7 +32,7 @@ final class ProcessFaults {
         new Fault("kill-leader", Need.NOTHING, (db, random) -> kill(Victims.leader(db, random))),
         new Fault(
             "kill-follower", Need.NOTHING, (db, random) -> kill(Victims.follower(db, random))),
-        new Fault("kill-all", Need.NOTHING, (db, _) -> endAll(db, Node::kill)),
+        new Fault("kill-all", Need.NOTHING, (db, _) -> killAll(db)),
         new Fault("restart-all", Need.NOTHING, (db, _) -> endAll(db, Node::terminate)),
         new Fault("lose-quorum", Need.NOTHING, (db, random) -> loseQuorum(db, random, 20)),
         new Fault("lose-quorum-60s", Need.NOTHING, (db, random) -> loseQuorum(db, random, 60)),
@@ -66,6 +67,11 @@ final class ProcessFaults {
   static Injection kill(Node victim) {
     victim.kill();
     return Injection.of(victim, Duration.ofSeconds(2), Injection::nothing);
+  }
+
+  /** Startup is CPU-bound, so its bound needs the machine's speed, measured while no node runs. */
+  private static Injection killAll(Db db) {
+    return endAll(db, Node::kill).withDetail("slowdown", Machine.slowdown());
   }
 
   private static Injection endAll(Db db, Consumer<Node> end) {

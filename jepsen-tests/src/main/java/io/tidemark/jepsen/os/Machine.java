@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** The prerequisites of the machine that runs the tests. */
+/** The prerequisites and the speed of the machine that runs the tests. */
 public final class Machine {
   private static final Map<String, String> PACKAGES =
       new TreeMap<>(
@@ -25,7 +25,9 @@ public final class Machine {
               "faketime",
               "faketime",
               "gnuplot",
-              "gnuplot-nox"));
+              "gnuplot-nox",
+              "python3",
+              "python3"));
 
   private Machine() {}
 
@@ -49,6 +51,12 @@ public final class Machine {
   /** Returns whether a C compiler is available, which power cuts and disk stalls require. */
   public static boolean hasCompiler() {
     return isOnPath("cc") && Files.exists(Path.of("/usr/include/stdio.h"));
+  }
+
+  /** Measures how many times slower than the reference the cores are now, which is at least 1. */
+  public static double slowdown() {
+    Path script = Path.of(System.getProperty("tidemark.root", ""), "packaging", "slowdown");
+    return Double.parseDouble(Shell.run(script.toString()));
   }
 
   private static boolean isOnPath(String command) {

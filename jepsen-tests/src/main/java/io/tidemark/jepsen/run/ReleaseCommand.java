@@ -2,6 +2,7 @@ package io.tidemark.jepsen.run;
 
 import io.tidemark.jepsen.checker.Verdict;
 import io.tidemark.jepsen.history.History;
+import io.tidemark.jepsen.os.Machine;
 import io.tidemark.jepsen.report.Report;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -119,7 +120,7 @@ public final class ReleaseCommand implements Callable<Integer> {
       return runTrial();
     }
     Path root = Path.of(System.getProperty("tidemark.root", "")).toAbsolutePath();
-    ReleaseSuite suite = new ReleaseSuite(root);
+    ReleaseSuite suite = new ReleaseSuite(root, Machine::slowdown);
     List<ReleasePart> parts = choose(ReleasePart.all(root, rate));
     try {
       boolean passed = list || runDue(suite, parts);

@@ -103,6 +103,7 @@ record ReleaseRun(
             reported("recovery", "serving_p50_ms.restart-all"),
             reported("recovery", "serving_p50_ms.kill-all"),
             reported("recovery", "serving_max_ms.kill-all"),
+            reported("recovery", "slowdown_max.kill-all"),
             atMost("recovery", "late_starts.kill-all", 0)),
         usual(
             "isolation",

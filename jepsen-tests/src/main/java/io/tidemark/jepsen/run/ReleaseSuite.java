@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.DoubleSupplier;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -48,9 +49,16 @@ final class ReleaseSuite {
   }
 
   private final Path root;
+  private final DoubleSupplier slowdown;
 
-  ReleaseSuite(Path root) {
+  /**
+   * Creates the suite of a checkout.
+   *
+   * @param slowdown measures how many times slower than the reference the machine is
+   */
+  ReleaseSuite(Path root, DoubleSupplier slowdown) {
     this.root = root;
+    this.slowdown = slowdown;
   }
 
   /** Returns the parts that have yet to pass, and those that are named exactly. */
@@ -71,7 +79,7 @@ final class ReleaseSuite {
   }
 
   State state(ReleasePart part) throws IOException {
-    Result result = read().get(part.name());
+    ReleaseResult result = results().get(part.name());
     if (result == null) {
       return State.PENDING;
     }
@@ -82,14 +90,16 @@ final class ReleaseSuite {
   }
 
   void list(List<ReleasePart> parts) throws IOException {
-    Map<String, Result> results = read();
+    Map<String, ReleaseResult> results = results();
     Map<String, Integer> counts = new TreeMap<>();
     long seconds = 0;
+    long scaledSeconds = 0;
     for (ReleasePart part : parts) {
       String state = state(part).word();
       counts.merge(state, 1, Integer::sum);
-      Result result = results.get(part.name());
+      ReleaseResult result = results.get(part.name());
       seconds += result == null ? 0 : result.seconds();
+      scaledSeconds += result == null ? 0 : result.scaledSeconds();
       String details =
           result == null ? "" : "%s %5d s".formatted(result.commit(), result.seconds());
       System.out.printf("%-8s%-20s%s%n", state, details, part.name());
@@ -98,7 +108,9 @@ final class ReleaseSuite {
         counts.entrySet().stream()
             .map(count -> count.getValue() + " " + count.getKey())
             .collect(Collectors.joining(", ")));
-    System.out.printf("The recorded runs took %d minutes.%n", Math.ceilDiv(seconds, 60));
+    System.out.printf(
+        "The recorded runs took %d minutes, or %d when divided by the machine's slowdown.%n",
+        Math.ceilDiv(seconds, 60), Math.ceilDiv(scaledSeconds, 60));
   }
 
   /** Describes what depends on the machine. That is no part, because no commit can change it. */
@@ -126,11 +138,13 @@ final class ReleaseSuite {
     builder
         .environment()
         .putAll(Map.of("CI", "true", "STORE", store.toString(), "SEED", Long.toString(seed)));
+    builder.environment().put("STRICT_TIMES", "true");
+    double slowdownBefore = slowdown.getAsDouble();
     long begun = System.nanoTime();
     boolean succeeded = ProcessGroup.run(builder, PART_MAX);
     String output = new String(Files.readAllBytes(log), StandardCharsets.UTF_8);
-    Result result =
-        new Result(
+    ReleaseResult result =
+        new ReleaseResult(
             part.name(),
             succeeded && !output.contains(SKIPPED),
             commit,
@@ -142,7 +156,7 @@ final class ReleaseSuite {
                     .map(match -> match.group(1))
                     .findFirst()
                     .orElse("-"),
-            figures(output));
+            figures((slowdownBefore + slowdown.getAsDouble()) / 2, output));
     System.out.println(result.line());
     if (clean && changes().isEmpty() && isCurrent(commit)) {
       write(result);
@@ -153,16 +167,16 @@ final class ReleaseSuite {
     return false;
   }
 
-  private static String figures(String output) {
-    String figures =
+  private static String figures(double slowdown, String output) {
+    Stream<String> printed =
         FIGURES
             .matcher(output)
             .results()
             .flatMap(line -> FIGURE.matcher(line.group(1)).results())
             .map(figure -> figure.group())
-            .limit(FIGURES_MAX)
-            .collect(Collectors.joining(" "));
-    return figures.isEmpty() ? "-" : figures;
+            .limit(FIGURES_MAX);
+    return Stream.concat(Stream.of(ReleaseResult.slowdownFigure(slowdown)), printed)
+        .collect(Collectors.joining(" "));
   }
 
   /** Returns the uncommitted changes apart from the results, or Git's error. */
@@ -181,47 +195,26 @@ final class ReleaseSuite {
         Stream.concat(Stream.of("git", "-C", root.toString()), Stream.of(arguments)).toList());
   }
 
-  private Map<String, Result> read() throws IOException {
-    Map<String, Result> results = new TreeMap<>();
+  /** Returns the latest result of each part, by its name. */
+  Map<String, ReleaseResult> results() throws IOException {
+    Map<String, ReleaseResult> results = new TreeMap<>();
     if (Files.exists(root.resolve(RESULTS))) {
       Files.readAllLines(root.resolve(RESULTS)).stream()
           .filter(line -> !line.equals(HEADER) && !line.isBlank())
-          .map(Result::parse)
+          .map(ReleaseResult::parse)
           .forEach(result -> results.put(result.part(), result));
     }
     return results;
   }
 
-  private void write(Result result) throws IOException {
-    Map<String, Result> results = read();
+  private void write(ReleaseResult result) throws IOException {
+    Map<String, ReleaseResult> results = results();
     results.put(result.part(), result);
     Path next = Files.createDirectories(root.resolve("target")).resolve(result.part() + ".tsv");
     Files.write(
         next,
-        Stream.concat(Stream.of(HEADER), results.values().stream().map(Result::line)).toList());
+        Stream.concat(Stream.of(HEADER), results.values().stream().map(ReleaseResult::line))
+            .toList());
     Files.move(next, root.resolve(RESULTS), StandardCopyOption.ATOMIC_MOVE);
-  }
-
-  private record Result(
-      String part, boolean passed, String commit, long seconds, String seed, String figures) {
-
-    static Result parse(String line) {
-      if (!line.matches("\\S+\t(passed|failed)\t\\p{XDigit}+\t\\d+\t\\S+\t.+")) {
-        throw new IllegalArgumentException("%s has an invalid line: %s".formatted(RESULTS, line));
-      }
-      String[] fields = line.split("\t", -1);
-      return new Result(
-          fields[0],
-          fields[1].equals("passed"),
-          fields[2],
-          Long.parseLong(fields[3]),
-          fields[4],
-          fields[5]);
-    }
-
-    String line() {
-      return String.join(
-          "\t", part, passed ? "passed" : "failed", commit, Long.toString(seconds), seed, figures);
-    }
   }
 }

@@ -33,18 +33,18 @@ final class RecoveryTest {
   }
 
   @Test
-  void aStartAfterACrashIsComparedWithAPlainStart() {
-    assertEquals(0, lateStarts(2_000, 10_000));
-    assertEquals(1, lateStarts(2_000, 10_001));
-    assertEquals(0, lateStarts(12_000, 18_000));
-    assertEquals(1, lateStarts(12_000, 18_001));
+  void onlySlowCoresExcuseALateStartAfterACrash() {
+    assertEquals(0, lateStarts("1.0", 10_000));
+    assertEquals(1, lateStarts("1.0", 10_001));
+    assertEquals(0, lateStarts("1.5", 15_000));
+    assertEquals(1, lateStarts("1.5", 15_001));
   }
 
-  private static int lateStarts(int plainMillis, int crashedMillis) {
+  private static int lateStarts(String slowdown, int millis) {
     return injected("restart-all", "n1")
-        .nemesis("recovered", "{'millis':%d}".formatted(plainMillis))
-        .nemesis("wounded", "{'name':'kill-all'}")
-        .nemesis("recovered", "{'millis':%d}".formatted(crashedMillis))
+        .nemesis("recovered", "{'millis':20000}")
+        .nemesis("wounded", "{'name':'kill-all','slowdown':'%s'}".formatted(slowdown))
+        .nemesis("recovered", "{'millis':%d}".formatted(millis))
         .checkedBy(new Recovery())
         .figures()
         .getOrDefault("late_starts.kill-all", -1)

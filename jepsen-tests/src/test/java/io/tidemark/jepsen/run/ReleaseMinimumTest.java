@@ -1,10 +1,12 @@
 package io.tidemark.jepsen.run;
 
+import static java.util.Collections.nCopies;
 import static java.util.Map.entry;
 import static java.util.stream.Collectors.toSet;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -22,6 +24,8 @@ import org.junit.jupiter.api.Test;
 /** What the minimum for a release covers, and its budget. */
 final class ReleaseMinimumTest {
   private static final Path ROOT = Path.of("..");
+  private static final int PART_MINUTES_MAX = 45;
+  private static final int TOTAL_MINUTES_MAX = 180;
 
   /** For each condition of the leadership simulation, the fault that comes closest. */
   private static final Map<String, String> FAULTS =
@@ -75,19 +79,68 @@ final class ReleaseMinimumTest {
   }
 
   @Test
-  void theDocumentedBudgetHasEveryPartAndFitsInThreeHours() throws IOException {
-    List<String> documented = new ArrayList<>();
-    int total = 0;
-    String page = read("docs/internals/releasing.md");
-    for (MatchResult row : find("(?m)^\\| (`.*`) \\| (\\d+) \\|", page).toList()) {
-      find("`(.+?)`", row.group(1)).forEach(name -> documented.add(name.group(1)));
-      int minutes = Integer.parseInt(row.group(2));
-      assertTrue(minutes <= 45, row.group());
-      total += minutes;
+  void thePageListsEveryPart() throws IOException {
+    String section = read("docs/internals/releasing.md").split("## The minimum|## Signing", -1)[1];
+    assertEquals(
+        ReleasePart.MINIMUM,
+        find("(?m)^\\| (`.+?`) \\|", section)
+            .flatMap(row -> find("`(.+?)`", row.group(1)))
+            .map(name -> name.group(1))
+            .toList());
+  }
+
+  /**
+   * A new part can't have a result before its commit, and a failed one may have hung or ended
+   * early. Until they pass, which a release requires, the test checks the rest and then counts as
+   * skipped.
+   */
+  @Test
+  void theRecordedDurationsFitTheBudget() throws IOException {
+    List<String> parts =
+        ReleasePart.all(ROOT, null).stream()
+            .filter(part -> ReleasePart.MINIMUM.stream().anyMatch(part::matches))
+            .map(ReleasePart::name)
+            .toList();
+    List<ReleaseResult> passes =
+        new ReleaseSuite(ROOT, () -> 1)
+            .results().values().stream()
+                .filter(result -> result.passed() && parts.contains(result.part()))
+                .toList();
+    List<String> unknown = new ArrayList<>(parts);
+    passes.forEach(result -> unknown.remove(result.part()));
+
+    assertEquals(List.of(), overruns(passes));
+    assertTrue(unknown.size() < passes.size(), "most parts have no recorded pass: " + unknown);
+    assumeTrue(unknown.isEmpty(), "the total lacks parts without a recorded pass: " + unknown);
+  }
+
+  @Test
+  void onlyAMeasuredSlowdownExcusesAnOverrun() {
+    ReleaseResult longest = pass(2_700, "-");
+    assertEquals(List.of(), overruns(nCopies(4, longest)));
+    assertEquals(List.of("all: 225 minutes"), overruns(nCopies(5, longest)));
+    assertEquals(List.of("p: 46 minutes"), overruns(List.of(pass(2_701, "docker_slowdown=2.00"))));
+    assertEquals(List.of(), overruns(nCopies(4, pass(5_400, "slowdown=2.00 ids=1"))));
+    assertEquals(List.of("p: 60 minutes"), overruns(List.of(pass(5_400, "slowdown=1.50"))));
+  }
+
+  private static ReleaseResult pass(long seconds, String figures) {
+    return new ReleaseResult("p", true, "0", seconds, "-", figures);
+  }
+
+  private static List<String> overruns(List<ReleaseResult> passes) {
+    List<String> overruns = new ArrayList<>();
+    for (ReleaseResult pass : passes) {
+      long minutes = Math.ceilDiv(pass.scaledSeconds(), 60);
+      if (minutes > PART_MINUTES_MAX) {
+        overruns.add("%s: %d minutes".formatted(pass.part(), minutes));
+      }
     }
-    assertEquals(ReleasePart.MINIMUM, documented);
-    assertTrue(total <= 180, total + " minutes");
-    assertTrue(page.contains(total + " minutes"), total + " minutes");
+    long total = Math.ceilDiv(passes.stream().mapToLong(ReleaseResult::scaledSeconds).sum(), 60);
+    if (total > TOTAL_MINUTES_MAX) {
+      overruns.add("all: %d minutes".formatted(total));
+    }
+    return overruns;
   }
 
   /** Maven's own runs skip such a test without failing. */

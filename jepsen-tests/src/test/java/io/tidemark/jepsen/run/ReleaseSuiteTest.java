@@ -38,7 +38,7 @@ final class ReleaseSuiteTest {
   @BeforeEach
   void createRepository() {
     shell("git init -q; mkdir jepsen-tests; echo target >.gitignore; " + COMMIT);
-    suite = new ReleaseSuite(root);
+    suite = new ReleaseSuite(root, () -> 1.25);
   }
 
   private void shell(String script) {
@@ -54,8 +54,19 @@ final class ReleaseSuiteTest {
     assertFalse(run(new ReleasePart("good", "false")));
     assertTrue(run(GOOD));
     assertLinesMatch(
-        List.of("part\t.*", "good\tpassed\t\\w{10}\t\\d+\t7\tids=3 ms=1.5"),
+        List.of("part\t.*", "good\tpassed\t\\w{10}\t\\d+\t7\tslowdown=1.25 ids=3 ms=1.5"),
         Files.readAllLines(root.resolve(ReleaseSuite.RESULTS)));
+  }
+
+  @Test
+  void partsHoldPromisedTimesWithoutSlack() throws Exception {
+    assertTrue(run(new ReleasePart("strict", "[ $STRICT_TIMES = true ]")));
+  }
+
+  @Test
+  void theMachineIsNeverFasterThanTheReference() {
+    // docker/test calculates with hundredths.
+    assertLinesMatch(List.of("[1-9]\\d*\\.\\d\\d"), List.of(Shell.run("../packaging/slowdown")));
   }
 
   @Test
