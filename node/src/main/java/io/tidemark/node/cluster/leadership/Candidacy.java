@@ -1,13 +1,17 @@
 package io.tidemark.node.cluster.leadership;
 
+import io.tidemark.core.value.NodeName;
+import org.jspecify.annotations.Nullable;
+
 /**
- * Keeps leadership from returning to a member that gave it up because of its network.
+ * Keeps leadership from going to a sick member. It may have the longest log, so that no other can
+ * win. Therefore it stays out of an election for only ten election timeouts.
  *
  * <ol>
- *   <li>It has the longest log, and would win the election. So it asks for no votes until another
- *       leader has committed, or for ten election timeouts.
- *   <li>It reports itself unfit to lead for ten minutes, so nobody hands over to it. It can still
- *       be elected.
+ *   <li>One whose applying hangs asks for no votes. If it is elected after all, it passes its log
+ *       on and then gives way.
+ *   <li>One that gave way because of its network asks for none until another leader has committed.
+ *       It also reports itself unfit to lead for ten minutes, so nobody hands over to it.
  * </ol>
  *
  * <p>Thread-safe. Time is counted in polls.
@@ -21,6 +25,7 @@ public final class Candidacy {
   private long nowMillis;
   private long abstainUntilMillis;
   private long unfitUntilMillis;
+  private long leaderKnownMillis;
   private long committedAsLeader;
   private boolean replaced;
   private String reason = "";
@@ -41,16 +46,22 @@ public final class Candidacy {
   /**
    * @param commitIndex the highest index that this member or another is known to have committed
    */
-  synchronized void poll(boolean leads, long commitIndex) {
+  synchronized void poll(NodeName self, @Nullable NodeName leader, long commitIndex) {
     nowMillis += ProgressWatch.POLL_MILLIS;
-    if (leads) {
+    if (leader != null) {
+      leaderKnownMillis = nowMillis;
+    }
+    if (self.equals(leader)) {
       committedAsLeader = commitIndex;
     } else if (commitIndex > committedAsLeader) {
       replaced = true;
     }
   }
 
-  synchronized boolean isAllowed() {
+  synchronized boolean isAllowed(boolean applyingHangs) {
+    if (applyingHangs && nowMillis - leaderKnownMillis < abstainMillisMax) {
+      return false;
+    }
     return replaced || nowMillis >= abstainUntilMillis;
   }
 

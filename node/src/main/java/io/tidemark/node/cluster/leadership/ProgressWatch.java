@@ -113,8 +113,8 @@ public final class ProgressWatch {
 
     long written = raft.snapshotProgress();
     snapshot.poll(written, written >= 0);
-    candidacy.poll(raft.self().equals(raft.leader()), Math.max(committed, peers.appliedIndex()));
-    raft.allowCandidacy(!hangs(applying) && candidacy.isAllowed());
+    candidacy.poll(raft.self(), raft.leader(), Math.max(committed, peers.appliedIndex()));
+    raft.allowCandidacy(candidacy.isAllowed(hangs(applying)));
   }
 
   /** A member that gave way needs no further proof that its network is broken. */

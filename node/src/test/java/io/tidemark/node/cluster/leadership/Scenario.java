@@ -79,6 +79,12 @@ enum Scenario {
   HUNG_READS_LEAVE_AFTER_A_PAUSE_OF_THE_FOLLOWERS(
       three(fault(LOG_HANGS, 2, 3).until(2_600), fault(READS_HANG, 1).from(3_000)),
       cluster -> cluster.runUntil(9_000).elections.size() == 1),
+  HUNG_READS_WITH_THE_LONGEST_LOG_PASS_IT_ON(
+      three(
+          fault(READS_HANG, 2),
+          fault(LOSES_INCOMING_LARGE_PACKETS, 3).from(4_000).until(6_000),
+          fault(DOWN, 1).from(6_000)),
+      at(40_000, "n2", "n3").and(Scenario::serves)),
   OVERLOADED_LEADER_STAYS(three(fault(OVERLOADED_AS_LEADER, 1, 2, 3)), Scenario::stays),
   ONE_LATE_LINK_IS_NO_OVERLOAD(
       Situation.of(5, fault(READS_SLOW, 1), fault(LATE_REPORTS, 5)), at(30_000, "n2")),
