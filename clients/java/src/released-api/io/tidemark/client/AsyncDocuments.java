@@ -25,4 +25,6 @@ public final class AsyncDocuments {
   public native CompletableFuture<Void> resume(List<String> a);
 
   public native CompletableFuture<Document> cancelById(String a, String b);
+
+  public native CompletableFuture<Void> resumeWithNothingElseIssued(List<String> a);
 }

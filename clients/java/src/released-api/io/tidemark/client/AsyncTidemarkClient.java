@@ -44,4 +44,8 @@ public final class AsyncTidemarkClient {
   public native CompletableFuture<Optional<Transaction>> transaction(String a);
 
   public native CompletableFuture<String> addCompensation(Transaction a, String b, String c);
+
+  public native AsyncSeriesCounters series(String a);
+
+  public native CompletableFuture<String> peek(String a);
 }

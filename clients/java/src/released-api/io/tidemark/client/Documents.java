@@ -27,4 +27,6 @@ public final class Documents {
   public native void resume(List<String> a);
 
   public native Document cancelById(String a, String b);
+
+  public native void resumeWithNothingElseIssued(List<String> a);
 }

@@ -9,5 +9,9 @@ public final class FakeTidemark {
 
   public native List<FakeTidemark.Compensation> compensations(String a);
 
+  public native FakeTidemark withUnprintedSeries(String a);
+
+  public native FakeTidemark withTimestamps(String a);
+
   public record Compensation(String url, String body) {}
 }

@@ -70,6 +70,16 @@ public final class TidemarkClient implements AutoCloseable {
 
   public native String addCompensation(Transaction a, String b, String c);
 
+  public native SeriesCounters series(String a);
+
+  public native String peek(String a);
+
+  public native ClientHealth health();
+
+  public native List<String> avoidedUrls();
+
+  public native void addListener(CallListener a);
+
   public static final class Builder {
     private Builder() {}
 

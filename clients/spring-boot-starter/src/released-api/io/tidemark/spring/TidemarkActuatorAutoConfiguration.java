@@ -1,0 +1,3 @@
+package io.tidemark.spring;
+
+public class TidemarkActuatorAutoConfiguration {}
