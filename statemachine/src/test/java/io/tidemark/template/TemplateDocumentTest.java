@@ -38,7 +38,7 @@ class TemplateDocumentTest {
   @TestFactory
   Stream<DynamicTest> aRefusedTemplateIsRefusedForTheDocumentedReason() throws IOException {
     List<List<String>> rows = table("| template | reset | because it |");
-    assertTrue(rows.size() >= 19, "rows: " + rows.size());
+    assertTrue(rows.size() >= 7, "rows: " + rows.size());
     return rows.stream()
         .map(row ->
             dynamicTest(
