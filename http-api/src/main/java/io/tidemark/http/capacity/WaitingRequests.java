@@ -135,9 +135,9 @@ public final class WaitingRequests {
     return place;
   }
 
-  /** See {@link Shares#spare}. */
+  /** See {@link Pool#spare}. */
   public int sparePlaces(Kind kind) {
-    return pool(kind).shares().spare();
+    return pool(kind).spare();
   }
 
   /** Returns the turns of the large batches on an event loop. */

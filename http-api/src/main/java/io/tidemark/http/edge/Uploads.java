@@ -139,9 +139,7 @@ public final class Uploads {
   private ProblemException overloaded(RequestContext context, String cause) {
     String detail = cause + "; try again later, or use the tidemark command";
     return new ProblemException(
-        thread
-            .pool()
-            .refuse(context.caller(), Problem.unavailable(Problem.Code.OVERLOADED, detail)));
+        thread.refuse(context.caller(), Problem.unavailable(Problem.Code.OVERLOADED, detail)));
   }
 
   @PreDestroy

@@ -252,7 +252,7 @@ public final class ForwardHandler extends ChannelDuplexHandler {
     private boolean reserve(int bodyBytes) {
       int more = bodyBytes - FREE_BODY_BYTES - budgeted;
       if (more > 0) {
-        if (!forwarder.arrivingBytes().tryAcquire(address, more)) {
+        if (!forwarder.tryReserveArriving(request, address, more)) {
           return false;
         }
         budgeted += more;
@@ -269,7 +269,7 @@ public final class ForwardHandler extends ChannelDuplexHandler {
       byte[] bytes = body.toByteArray();
       body = new ByteArrayOutputStream(0);
       if (budgeted > 0) {
-        forwarder.arrivingBytes().release(address, budgeted);
+        forwarder.releaseArriving(address, budgeted);
         budgeted = 0;
       }
       if (bodyDeadline != null) {

@@ -132,17 +132,34 @@ public final class Forwarder {
     return proxies.client(VoterConnections.socketOf(client).remoteAddress(), head.headers());
   }
 
+  private Caller caller(HttpRequest head, InetAddress address) {
+    Credential credential = new Credential(Credentials.text(head.headers()), address);
+    Caller known = admission.authenticateCached(credential);
+    return known == null ? Caller.pending(credential) : known;
+  }
+
   /** An invented credential gains nothing, because the voter refuses it at once. */
-  private Object caller(Channel client, HttpRequest head) {
+  private Object poller(Channel client, HttpRequest head) {
     String credential = Credentials.text(head.headers());
     return credential != null ? credential : address(client, head);
   }
 
+  /** Takes memory for more of a body that is arriving, or counts a refusal and returns false. */
+  boolean tryReserveArriving(HttpRequest head, InetAddress address, int bytes) {
+    if (arrivingBytes.tryAcquire(address, bytes)) {
+      return true;
+    }
+    waiting.refuse(caller(head, address), Kind.FORWARDED, OVERLOADED);
+    return false;
+  }
+
+  void releaseArriving(InetAddress address, int bytes) {
+    arrivingBytes.release(address, bytes);
+  }
+
   /** Takes what a request needs until its response ends, or returns null if a limit is reached. */
   private @Nullable Place tryEnter(Channel client, HttpRequest head, boolean polls, int bytes) {
-    Credential credential = new Credential(Credentials.text(head.headers()), address(client, head));
-    Caller known = admission.authenticateCached(credential);
-    Caller caller = known == null ? Caller.pending(credential) : known;
+    Caller caller = caller(head, address(client, head));
     ClientConnection.identify(client, caller);
     Kind kind = polls ? Kind.LONG_POLL : Kind.FORWARDED;
     boolean operates = OPERATIONS.matcher(head.uri()).lookingAt();
@@ -150,7 +167,7 @@ public final class Forwarder {
     if (place == null || !polls) {
       return place;
     }
-    Object poller = caller(client, head);
+    Object poller = poller(client, head);
     if (!longPolls.tryAcquire(poller, 1)) {
       place.release();
       waiting.refuse(caller, kind, OVERLOADED);
@@ -178,9 +195,5 @@ public final class Forwarder {
 
   VoterConnections connections() {
     return connections.get();
-  }
-
-  Shares arrivingBytes() {
-    return arrivingBytes;
   }
 }

@@ -6,6 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.embedded.EmbeddedChannel;
 import io.netty.handler.codec.http.DefaultFullHttpRequest;
@@ -42,6 +44,8 @@ final class ForwardHandlerTest {
   private static final String DATE = "Sat, 26 Dec 2026 10:00:00 GMT";
 
   private final FakeAdmission admission = new FakeAdmission();
+  private final WaitingRequests waiting =
+      new WaitingRequests(new LoadControl(NodeLimits.DEFAULT, System::nanoTime), 18, 18, 0);
   private final Forwarder forwarder =
       new Forwarder(
           new NodeName("i1"),
@@ -66,7 +70,7 @@ final class ForwardHandlerTest {
           },
           CorsPolicy.NONE,
           admission,
-          new WaitingRequests(new LoadControl(NodeLimits.DEFAULT, System::nanoTime), 18, 18, 0),
+          waiting,
           TrustedProxies.NONE);
 
   /** Returns a connection that has sent a part of a body. */
@@ -120,6 +124,8 @@ final class ForwardHandlerTest {
 
   @Test
   void stalledBodiesNeitherBlockSmallOnesNorStayForever() {
+    MeterRegistry registry = new SimpleMeterRegistry();
+    waiting.bindTo(registry, "http", WaitingRequests.Kind.FORWARDED);
     List<EmbeddedChannel> stalled = new ArrayList<>();
     for (int i = 0; i < 12; i++) {
       stalled.add(uploading(ServerLimits.BODY_BYTES_MAX));
@@ -128,6 +134,7 @@ final class ForwardHandlerTest {
     assertEquals(
         503, uploading(ServerLimits.BODY_BYTES_MAX).<HttpResponse>readOutbound().status().code());
     assertNull(uploading(1_000).readOutbound());
+    assertEquals(1, registry.get("tidemark.client.refusals").functionCounter().count());
 
     EmbeddedChannel first = stalled.getFirst();
     first.advanceTimeBy(30, TimeUnit.SECONDS);

@@ -4,7 +4,8 @@ import io.tidemark.clock.Ticker;
 
 /**
  * Limits the rate of quorum reads for unknown credentials, so that a client that makes up secrets
- * can't overload the leader. Thread-safe.
+ * can't overload the leader. It is no pool of {@code LoadControl}: it limits a rate, before any
+ * tenant is known. Thread-safe.
  */
 final class LookupLimiter {
 

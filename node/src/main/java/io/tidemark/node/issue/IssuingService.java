@@ -73,12 +73,12 @@ public final class IssuingService implements IdIssuing {
    * @return false on timeout
    */
   public boolean awaitIdle(long millis) throws InterruptedException {
-    return waiters.shares().awaitUnused(millis);
+    return waiters.awaitEmpty(millis);
   }
 
   /** Returns how many requests are waiting. */
   int waiting() {
-    return waiters.shares().used();
+    return waiters.waiting();
   }
 
   @Override

@@ -42,6 +42,11 @@ public final class BackupService {
   /** The limit on concurrent downloads. Each keeps the files of a snapshot. */
   static final int DOWNLOADS_MAX = 2;
 
+  private static final Problem TOO_MANY =
+      Problem.unavailable(
+          Problem.Code.OVERLOADED,
+          "%d backups are already being downloaded from this node".formatted(DOWNLOADS_MAX));
+
   /** How long a client may read nothing before its download is aborted. */
   private static final Duration STALL_MAX = Duration.ofMinutes(2);
 
@@ -90,9 +95,7 @@ public final class BackupService {
 
   Backup backup(RequestContext context, boolean plaintext, Duration stallMax) {
     if (!permits.tryAcquire()) {
-      throw ProblemException.unavailable(
-          Problem.Code.OVERLOADED,
-          "%d backups are already being downloaded from this node".formatted(DOWNLOADS_MAX));
+      throw new ProblemException(context.running().refuse(TOO_MANY));
     }
     try {
       return CompletableFuture.supplyAsync(

@@ -37,8 +37,13 @@ public final class JobThread implements AutoCloseable {
         Executors.newSingleThreadExecutor(Thread.ofPlatform().daemon().name(name).factory());
   }
 
-  public Pool pool() {
+  Pool pool() {
     return pool;
+  }
+
+  /** See {@link Pool#refuse}. */
+  public Problem refuse(Caller caller, Problem why) {
+    return pool.refuse(caller, why);
   }
 
   /** Runs a request's job and returns its result, unless the job gets no place or no turn. */

@@ -63,6 +63,21 @@ public final class LoadControl {
       return shares;
     }
 
+    /** Returns how many requests are waiting. */
+    public int waiting() {
+      return shares.used();
+    }
+
+    /** See {@link Shares#spare}. */
+    public int spare() {
+      return shares.spare();
+    }
+
+    /** Waits until no request is waiting, and returns false on timeout. */
+    public boolean awaitEmpty(long millis) throws InterruptedException {
+      return shares.awaitUnused(millis);
+    }
+
     /** Returns a place, or null if the holder's share is used up. */
     public @Nullable Place tryEnter(Object holder) {
       return shares.tryAcquire(holder, 1) ? () -> shares.release(holder, 1) : null;

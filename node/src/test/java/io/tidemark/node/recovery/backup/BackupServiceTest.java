@@ -8,12 +8,18 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.tidemark.core.value.LogPosition;
 import io.tidemark.crypto.MasterKey;
+import io.tidemark.node.config.NodeLimits;
 import io.tidemark.node.issue.TestingNode;
 import io.tidemark.node.recovery.backup.BackupService.Backup;
+import io.tidemark.node.service.request.LoadControl;
 import io.tidemark.node.service.request.Problem;
 import io.tidemark.node.service.request.RequestContext;
+import io.tidemark.node.service.request.Requester;
+import io.tidemark.node.service.request.Requester.Work;
 import io.tidemark.snapshot.LogicalBackup;
 import io.tidemark.snapshot.SnapshotSummary;
 import io.tidemark.snapshot.encrypted.BackupKey;
@@ -96,9 +102,14 @@ final class BackupServiceTest {
   void aClientThatDisconnectsMakesRoomForAnother() throws IOException {
     InputStream first = download(PATIENT);
     try (InputStream _ = download(PATIENT)) {
-      assertEquals(
-          Problem.Code.OVERLOADED,
-          problemOf(() -> service.backup(RequestContext.ofNode(), false)).code());
+      MeterRegistry registry = new SimpleMeterRegistry();
+      LoadControl.Pool pool = new LoadControl(NodeLimits.DEFAULT, () -> 0).pool("blocking", 1);
+      pool.bindTo(registry, "http");
+      RequestContext own = RequestContext.ofNode();
+      RequestContext third =
+          own.in(pool.begin(own.caller(), new Requester(Work.READ, () -> false)));
+      assertEquals(Problem.Code.OVERLOADED, problemOf(() -> service.backup(third, false)).code());
+      assertEquals(1, registry.get("tidemark.client.refusals").functionCounter().count());
 
       first.close();
       await().until(() -> open.get() == 1);
