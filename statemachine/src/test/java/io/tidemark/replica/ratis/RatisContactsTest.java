@@ -6,14 +6,22 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
+import java.lang.reflect.Field;
+import java.lang.reflect.Member;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
+import java.net.URISyntaxException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
+import java.util.jar.JarFile;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import java.util.zip.CRC32;
 import org.apache.ratis.grpc.GrpcFactory;
 import org.apache.ratis.grpc.server.GrpcServices;
 import org.apache.ratis.proto.grpc.GrpcProtos;
@@ -75,6 +83,24 @@ final class RatisContactsTest {
     assertDoesNotThrow(RatisInternals::resolve);
   }
 
+  /** A member can keep its signature and change its meaning, such as the lock that guards it. */
+  @Test
+  void theClassesOfThePrivateMembersHaveThePinnedCode() throws Exception {
+    Set<String> checksums = new HashSet<>();
+    for (Field constant : RatisInternals.class.getDeclaredFields()) {
+      constant.setAccessible(true);
+      if (constant.get(null) instanceof Member reached) {
+        Class<?> owner = outermost(reached.getDeclaringClass());
+        checksums.add(owner.getName() + " " + checksum(owner));
+      }
+    }
+    assertPinned(
+        "private-members",
+        checksums.stream(),
+        "compare the old and new source of each class, and reread the users of its members in"
+            + " RatisInternals and their pitfalls (see docs/internals/dependencies.md)");
+  }
+
   @Test
   void aMemberThatIsMissingOrHasAnotherTypeIsNamed() {
     String owner = "util.PeerProxyMap";
@@ -101,8 +127,33 @@ final class RatisContactsTest {
             method.isDefault() ? ", default" : "");
   }
 
+  private static Class<?> outermost(Class<?> type) {
+    return type.getEnclosingClass() == null ? type : outermost(type.getEnclosingClass());
+  }
+
+  /** Covers the nested and anonymous classes too. */
+  private static String checksum(Class<?> type) throws IOException, URISyntaxException {
+    Path location = Path.of(type.getProtectionDomain().getCodeSource().getLocation().toURI());
+    String name = type.getName().replace('.', '/');
+    try (JarFile jar = new JarFile(location.toFile())) {
+      CRC32 all = new CRC32();
+      jar.stream()
+          .filter(file ->
+              file.getName().equals(name + ".class") || file.getName().startsWith(name + "$"))
+          .map(file -> file.getName() + " " + file.getCrc())
+          .sorted()
+          .forEach(line -> all.update(line.getBytes(StandardCharsets.UTF_8)));
+      return "%08x".formatted(all.getValue());
+    }
+  }
+
   private static void assertPinned(String name, Stream<String> signatures) throws IOException {
-    List<String> found = signatures.distinct().sorted().toList();
+    assertPinned(name, signatures, "adapt the guards");
+  }
+
+  private static void assertPinned(String name, Stream<String> lines, String advice)
+      throws IOException {
+    List<String> found = lines.distinct().sorted().toList();
     Path written = Files.write(Files.createDirectories(FOUND).resolve(name + ".txt"), found);
     Path file = PINNED.resolve(written.getFileName());
     List<String> pinned = Files.readAllLines(file);
@@ -112,6 +163,6 @@ final class RatisContactsTest {
                 found.stream().filter(line -> !pinned.contains(line)).map("added "::concat),
                 pinned.stream().filter(line -> !found.contains(line)).map("removed "::concat))
             .toList(),
-        "%s has changed; adapt the guards, then copy %s to %s".formatted(name, written, file));
+        "%s has changed; %s, then copy %s to %s".formatted(name, advice, written, file));
   }
 }
