@@ -10,7 +10,6 @@ import io.tidemark.tools.client.ApiCall;
 import io.tidemark.tools.client.ApiResult;
 import io.tidemark.tools.client.ClientOptions;
 import io.tidemark.tools.client.Failure;
-import io.tidemark.tools.client.MayBeEmpty;
 import io.tidemark.tools.output.CommandOutput;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -29,6 +28,8 @@ import picocli.CommandLine.Spec;
     name = "create",
     description = "Create an API key. Its secret is printed only once.",
     footer = {
+      "",
+      "By default, the key has the expiry, networks and rate limit of yours.",
       "",
       "Examples:",
       "  tidemark key create --role issuer --namespace 'orders*' --description 'the shop'",
@@ -49,40 +50,12 @@ final class ApiKeyCreateCommand implements Callable<Integer> {
               + " config-writer. Separate several with commas.")
   private List<String> roles = List.of();
 
-  @Option(
-      names = "--namespace",
-      split = ",",
-      paramLabel = "NAME",
-      description = "Restrict the key to these namespaces. A trailing * matches any suffix.")
-  private List<String> namespaces = List.of();
-
-  @MayBeEmpty
-  @Option(
-      names = "--description",
-      paramLabel = "TEXT",
-      description = "A note on what the key is for.")
-  private @Nullable String description;
-
-  @Option(
-      names = "--expires-in",
-      paramLabel = "TIME",
-      description = "How long the key is valid, such as 90d or 12h (default: as long as yours).")
-  private @Nullable String expiresIn;
-
-  @Option(
-      names = "--network",
-      split = ",",
-      paramLabel = "NETWORK",
-      description =
-          "Accept the key only from these addresses or networks, such as 10.1.0.0/16 (default:"
-              + " those of yours). Behind a proxy, the nodes need --trusted-proxies, or they check"
-              + " the proxy's address.")
-  private List<String> networks = List.of();
+  @Mixin private ApiKeyOptions options;
 
   @Option(
       names = "--ids-per-second",
       paramLabel = "N",
-      description = "The key's rate limit in IDs per second, per node (default: that of yours).")
+      description = "The key's rate limit in IDs per second, per node.")
   private @Nullable Long idsPerSecond;
 
   @Option(
@@ -102,11 +75,11 @@ final class ApiKeyCreateCommand implements Callable<Integer> {
     KeyRequest body =
         new KeyRequest(
             null,
-            description,
-            GrantOptions.grants(roles, namespaces),
-            networks.isEmpty() ? null : GrantOptions.stripped(networks),
+            options.description(),
+            GrantOptions.grants(roles, options.namespaces()),
+            options.networks(),
             idsPerSecond == null ? null : new KeyLimits(idsPerSecond),
-            expiresIn);
+            options.expiresIn());
     ApiResult result = client.call(ApiCall.mutation("POST", "/v1/keys", body));
     return file != null && result instanceof ApiResult.Response response && response.succeeded()
         ? save(response.as(Key.class), file)

@@ -6,7 +6,6 @@ import io.tidemark.http.api.access.RoleGrant;
 import io.tidemark.tools.client.ApiCall;
 import io.tidemark.tools.client.ApiResult;
 import io.tidemark.tools.client.ClientOptions;
-import io.tidemark.tools.client.MayBeEmpty;
 import io.tidemark.tools.output.CommandOutput;
 import io.tidemark.tools.output.Fields;
 import java.net.HttpURLConnection;
@@ -29,7 +28,8 @@ import tools.jackson.databind.node.ObjectNode;
     description = "Change a key's grants, limits or description. Its secret stays.",
     footer = {
       "",
-      "What you omit stays as it is. The value none removes a limit.",
+      "What you omit stays as it is. A list replaces the old one.",
+      "The value none removes a limit.",
       "",
       "Examples:",
       "  tidemark key update 4k2j9x0s7dq1mzbe --namespace 'orders*,refunds'",
@@ -51,33 +51,7 @@ final class ApiKeyUpdateCommand implements Callable<Integer> {
       description = "All roles that the key is to have, as for key create.")
   private List<String> roles = List.of();
 
-  @Option(
-      names = "--namespace",
-      split = ",",
-      paramLabel = "NAME",
-      description = "All namespaces that the key is to have. A trailing * matches any suffix.")
-  private List<String> namespaces = List.of();
-
-  @MayBeEmpty
-  @Option(
-      names = "--description",
-      paramLabel = "TEXT",
-      description = "A note on what the key is for.")
-  private @Nullable String description;
-
-  @Option(
-      names = "--expires-in",
-      paramLabel = "TIME",
-      description = "How long the key is valid from now, such as 90d or 12h.")
-  private @Nullable String expiresIn;
-
-  @Option(
-      names = "--network",
-      split = ",",
-      paramLabel = "NETWORK",
-      description =
-          "All addresses or networks from which the key is accepted, such as 10.1.0.0/16.")
-  private List<String> networks = List.of();
+  @Mixin private ApiKeyOptions options;
 
   @Option(
       names = "--ids-per-second",
@@ -90,9 +64,10 @@ final class ApiKeyUpdateCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    List<RoleGrant> grants = roles.isEmpty() ? null : GrantOptions.grants(roles, namespaces);
+    List<RoleGrant> grants =
+        roles.isEmpty() ? null : GrantOptions.grants(roles, options.namespaces());
     String etag = "";
-    if (roles.isEmpty() != namespaces.isEmpty()) {
+    if (roles.isEmpty() != options.namespaces().isEmpty()) {
       ApiResult stored = client.call(ApiCall.get(ApiKeyPath.of(key)));
       if (!(stored instanceof ApiResult.Response response) || !response.succeeded()) {
         return CommandOutput.print(spec, stored);
@@ -135,19 +110,20 @@ final class ApiKeyUpdateCommand implements Callable<Integer> {
               .formatted(key, GrantOptions.cell(stored)));
     }
     return roles.isEmpty()
-        ? GrantOptions.grants(stored.stream().map(RoleGrant::role).toList(), namespaces)
+        ? GrantOptions.grants(stored.stream().map(RoleGrant::role).toList(), options.namespaces())
         : GrantOptions.grants(
             roles, Objects.requireNonNullElse(stored.getFirst().namespaces(), List.of()));
   }
 
   private ObjectNode body(@Nullable List<RoleGrant> grants) {
-    List<String> from = networks.isEmpty() ? null : GrantOptions.stripped(networks);
+    List<String> from = options.networks();
     ObjectNode body =
-        ApiCall.fields(new KeyUpdateRequest(description, grants, from, null, expiresIn));
+        ApiCall.fields(
+            new KeyUpdateRequest(options.description(), grants, from, null, options.expiresIn()));
     if (List.of(NONE).equals(from)) {
       body.putNull("networks");
     }
-    if (NONE.equals(expiresIn)) {
+    if (NONE.equals(options.expiresIn())) {
       body.putNull("expires_in");
     }
     if (idsPerSecond != null) {
