@@ -12,6 +12,7 @@ import io.tidemark.node.namespace.NamespaceService;
 import io.tidemark.node.namespace.PreviewService;
 import io.tidemark.node.namespace.RedisKeyService;
 import io.tidemark.node.namespace.decode.DecodingService;
+import io.tidemark.node.namespace.mark.HoldService;
 import io.tidemark.node.namespace.mark.MarkService;
 import io.tidemark.node.operate.LimitService;
 import io.tidemark.node.operate.MembershipService;
@@ -45,6 +46,7 @@ public record ServiceSet(
     PreviewService previews,
     RedisKeyService redisKeys,
     MarkService marks,
+    HoldService holds,
     LineService lines,
     SeriesService series,
     DecodingService decoding,

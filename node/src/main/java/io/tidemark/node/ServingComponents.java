@@ -49,6 +49,7 @@ import io.tidemark.node.namespace.NamespaceWatch;
 import io.tidemark.node.namespace.PreviewService;
 import io.tidemark.node.namespace.RedisKeyService;
 import io.tidemark.node.namespace.decode.DecodingService;
+import io.tidemark.node.namespace.mark.HoldService;
 import io.tidemark.node.namespace.mark.LeaderRanges;
 import io.tidemark.node.namespace.mark.MarkService;
 import io.tidemark.node.operate.AutomaticUpgrade;
@@ -270,20 +271,14 @@ final class ServingComponents {
     ClusterState ungated = cluster.ungated();
     ArchiveService archive = new ArchiveService(commands, ungated, member.archive(), ticker);
     NamespaceReadService reads = new NamespaceReadService(cluster, scans, wall, printing, watch);
+    LeaderRanges ranges = new LeaderRanges(member.counters(), leaderTracker, cluster);
     return new ServiceSet(
         new NamespaceService(commands, peers, cluster, scans, limits, wall),
         reads,
         new PreviewService(cluster, scans, wall, printing),
         new RedisKeyService(commands, cluster, reads),
-        new MarkService(
-            commands,
-            peers,
-            cluster,
-            new LeaderRanges(member.counters(), leaderTracker, cluster),
-            shares,
-            disk,
-            wall,
-            printing),
+        new MarkService(commands, peers, cluster, ranges, shares, disk, wall, printing),
+        new HoldService(commands, peers, cluster, ranges, wall, printing),
         new LineService(cluster, scans, printing),
         new SeriesService(commands, cluster, new SeriesRoom(disk, shares)),
         decoding,

@@ -7,6 +7,7 @@ import io.tidemark.core.restore.RestoreCommand.ResumeMatching;
 import io.tidemark.core.value.DocumentId;
 import io.tidemark.core.value.NamespaceKey;
 import io.tidemark.core.value.TenantId;
+import io.tidemark.node.namespace.mark.HoldService;
 import io.tidemark.node.namespace.mark.MarkService;
 import io.tidemark.node.register.document.DocumentService;
 import io.tidemark.node.register.gap.GapSelection;
@@ -303,20 +304,20 @@ final class MarkSteps {
       if (namespace == null) {
         return;
       }
-      MarkService marks = client.node().marks;
+      HoldService holds = client.node().holds;
       List<String> after =
           new ArrayList<>(
               namespace.isGapless() ? lastLostIds(client.ledger(), namespace) : List.of());
       after.removeIf(id ->
           Result.attempt(() ->
-              marks.resume(client.context(key.tenant()), key.name(), List.of(id), true, true))
+              holds.resume(client.context(key.tenant()), key.name(), List.of(id), true, true))
                   instanceof Result.Failure<?>(Problem problem)
               && problem.code() == Problem.Code.MARK_NOT_RAISED);
       client
           .send(
               key.tenant(),
               "resume %s after %s".formatted(key.name(), after),
-              context -> marks.resume(context, key.name(), after, true, false))
+              context -> holds.resume(context, key.name(), after, true, false))
           .ifPresent(_ -> {
             client.ledger().resumed(key::equals);
             if (namespace.isGapless()) {
@@ -335,7 +336,7 @@ final class MarkSteps {
             .send(
                 TenantId.DEFAULT,
                 command + (dryRun ? " as a dry run" : ""),
-                context -> client.node().marks.resumeMatching(context, command, dryRun))
+                context -> client.node().holds.resumeMatching(context, command, dryRun))
             .filter(_ -> !dryRun)
             .ifPresent(_ -> client.ledger().resumed(command.pattern()::matches));
   }

@@ -13,7 +13,7 @@ import io.tidemark.core.value.TenantId;
 import io.tidemark.node.namespace.Consistency;
 import io.tidemark.node.namespace.NamespaceReadService;
 import io.tidemark.node.namespace.decode.Reading;
-import io.tidemark.node.namespace.mark.MarkService;
+import io.tidemark.node.namespace.mark.HoldService;
 import io.tidemark.node.operate.search.SearchService;
 import io.tidemark.node.random.TenantLedger.Possession;
 import io.tidemark.node.register.compensation.CompensationService;
@@ -204,8 +204,8 @@ record Reads(Client client) {
     attempt(() -> node.previews.preview(context, name, Optional.empty(), false, null, null));
     pages(
         "hold",
-        token -> node.marks.hold(context, name, PAGE, token),
-        MarkService.Hold::nextPageToken);
+        token -> node.holds.hold(context, name, PAGE, token),
+        HoldService.Hold::nextPageToken);
     List<DocumentService.Document> documents = list(context, name, false);
     if (!documents.reversed().equals(list(context, name, true))) {
       throw new Violation("both orders list the same documents", name.value());

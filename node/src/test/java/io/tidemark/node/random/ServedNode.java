@@ -59,6 +59,7 @@ import io.tidemark.node.namespace.NamespaceWatch;
 import io.tidemark.node.namespace.PreviewService;
 import io.tidemark.node.namespace.RedisKeyService;
 import io.tidemark.node.namespace.decode.DecodingService;
+import io.tidemark.node.namespace.mark.HoldService;
 import io.tidemark.node.namespace.mark.LeaderRanges;
 import io.tidemark.node.namespace.mark.MarkService;
 import io.tidemark.node.operate.LimitService;
@@ -107,6 +108,7 @@ final class ServedNode {
   final PreviewService previews;
   final RedisKeyService redisKeys;
   final MarkService marks;
+  final HoldService holds;
   final LineService lines;
   final SeriesService series;
   final DecodingService decoding;
@@ -191,16 +193,9 @@ final class ServedNode {
     namespaceReads = new NamespaceReadService(state, on.scans(), clock, printing, watch);
     previews = new PreviewService(state, on.scans(), clock, printing);
     redisKeys = new RedisKeyService(commands, state, namespaceReads);
-    marks =
-        new MarkService(
-            commands,
-            peers,
-            state,
-            new LeaderRanges(context.counters(), leader, state),
-            shares,
-            disk,
-            clock,
-            printing);
+    LeaderRanges ranges = new LeaderRanges(context.counters(), leader, state);
+    marks = new MarkService(commands, peers, state, ranges, shares, disk, clock, printing);
+    holds = new HoldService(commands, peers, state, ranges, clock, printing);
     lines = new LineService(state, on.scans(), printing);
     series = new SeriesService(commands, state, new SeriesRoom(disk, shares));
     decoding = new DecodingService(state, printing);

@@ -1,6 +1,6 @@
 package io.tidemark.http.api.namespace;
 
-import io.tidemark.node.namespace.mark.MarkService;
+import io.tidemark.node.namespace.mark.HoldService;
 import jakarta.validation.constraints.Size;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -16,6 +16,6 @@ import org.jspecify.annotations.Nullable;
  * @param dryRun whether to only check the request
  */
 public record ResumeRequest(
-    @Size(max = MarkService.RESUME_IDS_MAX) @Nullable List<String> after,
+    @Size(max = HoldService.RESUME_IDS_MAX) @Nullable List<String> after,
     @Nullable Boolean nothingElseIssued,
     @Nullable Boolean dryRun) {}

@@ -52,7 +52,7 @@ final class ResumeResource {
     boolean dryRun = Boolean.TRUE.equals(body.dryRun());
     ResumeMatching command = new ResumeMatching(pattern, Boolean.TRUE.equals(body.skipBound()));
     PatternResumes.Sequences gapless =
-        services.open().marks().resumeMatching(exchange.context(), command, dryRun);
+        services.open().holds().resumeMatching(exchange.context(), command, dryRun);
     return new ResumedMatching(
         pattern.tenant() + "/" + pattern.name(),
         dryRun,

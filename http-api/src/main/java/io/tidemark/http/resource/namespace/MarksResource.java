@@ -38,6 +38,7 @@ import io.tidemark.http.edge.Requests;
 import io.tidemark.http.problem.HttpProblems;
 import io.tidemark.http.resource.Services;
 import io.tidemark.node.namespace.Consistency;
+import io.tidemark.node.namespace.mark.HoldService;
 import io.tidemark.node.namespace.mark.MarkService;
 import io.tidemark.node.namespace.mark.MarkService.Raised;
 import io.tidemark.node.service.Idempotency;
@@ -207,11 +208,14 @@ final class MarksResource {
   HoldPage getHold(
       Exchange exchange,
       @PathVariable String name,
-      @QueryValue(defaultValue = "100") @Min(1) @Max(MarkService.PAGE_MAX) int limit,
+      @QueryValue(defaultValue = "100") @Min(1) @Max(HoldService.PAGE_MAX) int limit,
       @QueryValue("page_token") @Nullable String pageToken) {
     NamespaceName namespace = Requests.namespace(name);
-    MarkService.Hold hold =
-        marks().hold(exchange.context(), namespace, limit, Optional.ofNullable(pageToken));
+    HoldService.Hold hold =
+        services
+            .open()
+            .holds()
+            .hold(exchange.context(), namespace, limit, Optional.ofNullable(pageToken));
     return new HoldPage(
         name,
         hold.held(),
@@ -241,7 +245,7 @@ final class MarksResource {
     boolean dryRun = Boolean.TRUE.equals(body.dryRun());
     boolean nothingElse = Boolean.TRUE.equals(body.nothingElseIssued());
     List<MarkService.LineEnd> lines =
-        marks().resume(exchange.context(), namespace, after, nothingElse, dryRun);
+        services.open().holds().resume(exchange.context(), namespace, after, nothingElse, dryRun);
     return new Resumed(name, dryRun, LineEnd.of(lines));
   }
 

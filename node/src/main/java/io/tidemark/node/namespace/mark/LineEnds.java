@@ -100,7 +100,7 @@ public final class LineEnds {
   }
 
   /** Returns one page of the lines of a held namespace. */
-  MarkService.Hold page(
+  HoldService.Hold page(
       View view, NamespaceRecord namespace, int limit, Optional<String> pageToken) {
     Matcher token = TOKEN.matcher(pageToken.orElse(""));
     boolean continues = token.matches();
@@ -132,7 +132,7 @@ public final class LineEnds {
       }
     }
     List<Line> found = lines.found();
-    return new MarkService.Hold(
+    return new HoldService.Hold(
         true,
         false,
         found.stream()

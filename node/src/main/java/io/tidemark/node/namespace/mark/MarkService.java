@@ -13,9 +13,6 @@ import io.tidemark.core.line.Lines;
 import io.tidemark.core.namespace.NamespaceRecord;
 import io.tidemark.core.namespace.SequenceMode;
 import io.tidemark.core.namespace.SequenceRule;
-import io.tidemark.core.register.RegisterCommand;
-import io.tidemark.core.register.RegisterOutcome;
-import io.tidemark.core.restore.RestoreCommand.ResumeMatching;
 import io.tidemark.core.series.SeriesCommand;
 import io.tidemark.core.series.SeriesCounters;
 import io.tidemark.core.state.View;
@@ -50,17 +47,11 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Moves the high-water marks of sequences, and ends the holds of a restore. */
+/** Moves the high-water marks of sequences. */
 public final class MarkService {
 
-  /** The maximum page size. */
-  public static final int PAGE_MAX = 1_000;
-
-  /** How many IDs a request to resume may name. */
-  public static final int RESUME_IDS_MAX = RegisterCommand.Resume.MARKS_MAX;
-
   /** How long the response to a change waits for all members to apply it. */
-  private static final long IN_FORCE_MILLIS_MAX = 1_000;
+  static final long IN_FORCE_MILLIS_MAX = 1_000;
 
   private static final String WAY_BACK =
       "; if an earlier continue or import went too far, keep the gap, or stop using this namespace,"
@@ -76,8 +67,6 @@ public final class MarkService {
   private final InstantSource wall;
   private final SequencePrinting printing;
   private final LineEnds ends;
-  private final Holds holds;
-  private final PatternResumes patterns;
 
   public MarkService(
       ClientCommands commands,
@@ -97,8 +86,6 @@ public final class MarkService {
     this.wall = wall;
     this.printing = printing;
     this.ends = new LineEnds(printing);
-    this.holds = new Holds(state, ends, leader, wall);
-    this.patterns = new PatternResumes(commands, state, ends);
   }
 
   /**
@@ -445,7 +432,7 @@ public final class MarkService {
               (mark, skip) ->
                   dryRun
                       ? dryRun(context, command.to(mark, skip))
-                      : move(context, command.to(mark, skip), HighWaterMarkRaised.class));
+                      : move(context, command.to(mark, skip)));
       LineEnd line = state.readLocal(view -> ends.after(view, namespace, last, moved.to()));
       return new Moved(moved.from(), line, warnings);
     } catch (ProblemException e) {
@@ -479,57 +466,9 @@ public final class MarkService {
     return state.gated(() -> commands.dryRun(context, command, HighWaterMarkRaised.class));
   }
 
-  /**
-   * Returns whether a namespace is held, and where its lines end.
-   *
-   * @param limit 1 to {@link #PAGE_MAX}
-   * @param pageToken the previous page's {@link Hold#nextPageToken}
-   */
-  public Hold hold(
-      RequestContext context, NamespaceName name, int limit, Optional<String> pageToken) {
-    commands.requireReady();
-    return holds.page(context, name, Math.clamp(limit, 1, PAGE_MAX), pageToken);
-  }
-
-  /**
-   * Ends a hold.
-   *
-   * @param after the last IDs that were handed out, at most one per line. Other lines continue at
-   *     their marks
-   * @param nothingElseIssued the caller's statement that those marks are right. Without it, each
-   *     open line needs a last ID or an import
-   * @param dryRun whether to only check the request
-   * @return the lines of those IDs
-   */
-  public List<LineEnd> resume(
-      RequestContext context,
-      NamespaceName name,
-      List<String> after,
-      boolean nothingElseIssued,
-      boolean dryRun) {
-    commands.requireReady();
-    return holds.resume(
-        context,
-        name,
-        after,
-        nothingElseIssued,
-        dryRun,
-        command -> move(context, command, RegisterOutcome.Resumed.class));
-  }
-
-  /**
-   * Ends the holds of the namespaces that match a pattern.
-   *
-   * @param dryRun whether to only report what would happen
-   */
-  public PatternResumes.Sequences resumeMatching(
-      RequestContext context, ResumeMatching command, boolean dryRun) {
-    return patterns.resume(context, command, dryRun);
-  }
-
   /** Commits a change, and waits until the members have applied it and dropped their ranges. */
-  private <O extends Outcome> O move(RequestContext context, Command command, Class<O> expected) {
-    var committed = commands.untilDecided(context, command, expected);
+  private HighWaterMarkRaised move(RequestContext context, Command command) {
+    var committed = commands.untilDecided(context, command, HighWaterMarkRaised.class);
     peers.applied(committed.position(), IN_FORCE_MILLIS_MAX).join();
     return committed.outcome();
   }
@@ -575,14 +514,4 @@ public final class MarkService {
    * @param warnings signs of a mistyped series, and lower numbers that may still appear
    */
   public record Moved(long from, LineEnd line, List<String> warnings) {}
-
-  /**
-   * The state of a hold.
-   *
-   * @param refsHeld whether it issues plain IDs, but refuses new refs, keys and transactions
-   * @param lines one page of the lines; empty if the namespace is not held
-   * @param nextPageToken empty on the last page
-   */
-  public record Hold(
-      boolean held, boolean refsHeld, List<LineEnd> lines, Optional<String> nextPageToken) {}
 }

@@ -49,7 +49,7 @@ public final class PatternResumes {
     this.ends = ends;
   }
 
-  /** See {@link MarkService#resumeMatching}. */
+  /** See {@link HoldService#resumeMatching}. */
   Sequences resume(RequestContext context, ResumeMatching command, boolean dryRun) {
     commands.requireReady();
     Before before =

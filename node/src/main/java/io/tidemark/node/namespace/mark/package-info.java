@@ -1,4 +1,4 @@
-/** Moves high-water marks at an administrator's request. */
+/** Moves high-water marks, and ends the holds of a restore, at an administrator's request. */
 @NullMarked
 package io.tidemark.node.namespace.mark;
 

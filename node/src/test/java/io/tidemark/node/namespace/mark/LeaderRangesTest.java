@@ -109,12 +109,13 @@ class LeaderRangesTest {
 
   @Test
   void resumingAfterAnIdThatTheLeaderWouldStillIssueIsRefused() {
-    marks.resume(ANYONE, orders.name(), List.of(Long.toString(last)), false, true);
+    HoldService holds = TestingMarks.holdsOf(node, counters);
+    holds.resume(ANYONE, orders.name(), List.of(Long.toString(last)), false, true);
 
     List<String> ahead = List.of(Long.toString(last + 1));
     assertEquals(
         Problem.Code.MARK_NOT_RAISED,
-        problemOf(() -> marks.resume(ANYONE, orders.name(), ahead, false, false)).code());
+        problemOf(() -> holds.resume(ANYONE, orders.name(), ahead, false, false)).code());
   }
 
   @Test

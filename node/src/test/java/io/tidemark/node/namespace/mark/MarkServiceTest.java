@@ -28,7 +28,7 @@ import io.tidemark.crypto.DataKey;
 import io.tidemark.crypto.MasterKey;
 import io.tidemark.node.cluster.peer.FakePeers;
 import io.tidemark.node.issue.TestingNode;
-import io.tidemark.node.namespace.mark.MarkService.Hold;
+import io.tidemark.node.namespace.mark.HoldService.Hold;
 import io.tidemark.node.namespace.mark.MarkService.LineEnd;
 import io.tidemark.node.namespace.mark.MarkService.Moved;
 import io.tidemark.node.namespace.mark.MarkService.Raise;
@@ -60,6 +60,7 @@ final class MarkServiceTest {
 
   private final TestingNode node = new TestingNode();
   private final MarkService marks = TestingMarks.of(node, new FakePeers());
+  private final HoldService holds = TestingMarks.holdsOf(node, node.context.counters());
   private final String year = "" + node.clock.instant().atOffset(ZoneOffset.UTC).getYear();
 
   private void put(String template, Reset reset) {
@@ -99,12 +100,12 @@ final class MarkServiceTest {
     ResumeMatching skipping = new ResumeMatching(NamespacePattern.ALL, true);
     var raised = List.of(new PatternResumes.Sequence("invoices", false, 100, "INV-0109"));
 
-    assertEquals(raised, marks.resumeMatching(CONTEXT, skipping, true).listed());
+    assertEquals(raised, holds.resumeMatching(CONTEXT, skipping, true).listed());
     assertEquals(
         List.of(new PatternResumes.Sequence("invoices", true, 0, null)),
-        marks.resumeMatching(CONTEXT, refsOnly, false).listed());
-    assertEquals(raised, marks.resumeMatching(CONTEXT, skipping, false).listed());
-    assertEquals(0, marks.resumeMatching(CONTEXT, skipping, false).count());
+        holds.resumeMatching(CONTEXT, refsOnly, false).listed());
+    assertEquals(raised, holds.resumeMatching(CONTEXT, skipping, false).listed());
+    assertEquals(0, holds.resumeMatching(CONTEXT, skipping, false).count());
   }
 
   private Moved continueAfter(String id) {
@@ -112,7 +113,7 @@ final class MarkServiceTest {
   }
 
   private Hold page(int limit, Optional<String> token) {
-    return marks.hold(CONTEXT, NAME, limit, token);
+    return holds.hold(CONTEXT, NAME, limit, token);
   }
 
   @Test
@@ -179,7 +180,7 @@ final class MarkServiceTest {
 
     hold();
     detail =
-        problemOf(() -> marks.resume(CONTEXT, NAME, List.of("V-123456"), false, true)).detail();
+        problemOf(() -> holds.resume(CONTEXT, NAME, List.of("V-123456"), false, true)).detail();
     assertTrue(detail.contains("raise the mark"), detail);
     assertEquals(9, marks.raise(CONTEXT, NAME, new Raise(Optional.empty(), "", 9, ""), null).to());
   }
@@ -238,7 +239,7 @@ final class MarkServiceTest {
     }
     assertEquals(
         Code.PAGE_TOKEN_INVALID,
-        problemOf(() -> marks.hold(CONTEXT, NAME, 1, Optional.of("x"))).code());
+        problemOf(() -> holds.hold(CONTEXT, NAME, 1, Optional.of("x"))).code());
   }
 
   @Test
@@ -297,13 +298,13 @@ final class MarkServiceTest {
     hold();
     assertEquals(
         Code.MARK_NOT_RAISED,
-        problemOf(() -> marks.resume(CONTEXT, NAME, List.of("INV-0007"), false, true)).code());
+        problemOf(() -> holds.resume(CONTEXT, NAME, List.of("INV-0007"), false, true)).code());
     assertEquals(
         Code.RULE_INVALID,
-        problemOf(() -> marks.resume(CONTEXT, NAME, List.of("INV-0009", "INV-0010"), false, false))
+        problemOf(() -> holds.resume(CONTEXT, NAME, List.of("INV-0009", "INV-0010"), false, false))
             .code());
     List<LineEnd> lines = List.of(new LineEnd(null, null, "INV-0011", 12, "INV-0012"));
-    assertEquals(lines, marks.resume(CONTEXT, NAME, List.of("INV-11"), false, true));
+    assertEquals(lines, holds.resume(CONTEXT, NAME, List.of("INV-11"), false, true));
     assertEquals(
         new Hold(
             true,
@@ -312,12 +313,12 @@ final class MarkServiceTest {
             Optional.empty()),
         page(100, Optional.empty()));
 
-    assertEquals(lines, marks.resume(CONTEXT, NAME, List.of("INV-11"), false, false));
+    assertEquals(lines, holds.resume(CONTEXT, NAME, List.of("INV-11"), false, false));
     assertFalse(page(100, Optional.empty()).held());
-    assertEquals(lines, marks.resume(CONTEXT, NAME, List.of("INV-11"), false, false));
+    assertEquals(lines, holds.resume(CONTEXT, NAME, List.of("INV-11"), false, false));
     assertEquals(
         Code.MARK_NOT_RAISED,
-        problemOf(() -> marks.resume(CONTEXT, NAME, List.of("INV-15"), false, false)).code());
+        problemOf(() -> holds.resume(CONTEXT, NAME, List.of("INV-15"), false, false)).code());
     assertEquals(12, continueAfter("INV-0020").from());
   }
 
@@ -340,7 +341,7 @@ final class MarkServiceTest {
                 8,
                 "a/%s/008"
                     .formatted(YearMonth.from(node.clock.instant().atOffset(ZoneOffset.UTC))))),
-        marks.resume(CONTEXT, NAME, List.of(id), false, false));
+        holds.resume(CONTEXT, NAME, List.of(id), false, false));
     assertEquals(8, continueAfter("b/%s-03/009".formatted(year)).from());
   }
 

@@ -1,12 +1,13 @@
 package io.tidemark.node.namespace.mark;
 
+import io.tidemark.node.cluster.peer.FakePeers;
 import io.tidemark.node.cluster.peer.Peers;
 import io.tidemark.node.issue.TestingNode;
 import io.tidemark.node.log.ClientCommands;
 import io.tidemark.node.log.counter.OrderedCounters;
 import io.tidemark.replica.apply.Trial;
 
-/** Creates the mark service of a testing node. */
+/** Creates the services for marks and holds of a testing node. */
 public final class TestingMarks {
 
   private TestingMarks() {}
@@ -17,10 +18,7 @@ public final class TestingMarks {
 
   static MarkService of(TestingNode node, Peers peers, OrderedCounters counters) {
     return new MarkService(
-        new ClientCommands(
-            node.proposer,
-            node.leaderTracker,
-            entry -> node.log.store().read(view -> Trial.apply(view, entry))),
+        commands(node),
         peers,
         node.state,
         new LeaderRanges(counters, node.leaderTracker, node.state),
@@ -28,5 +26,22 @@ public final class TestingMarks {
         node.context.disk(),
         node.clock,
         node.context.printing());
+  }
+
+  static HoldService holdsOf(TestingNode node, OrderedCounters counters) {
+    return new HoldService(
+        commands(node),
+        new FakePeers(),
+        node.state,
+        new LeaderRanges(counters, node.leaderTracker, node.state),
+        node.clock,
+        node.context.printing());
+  }
+
+  private static ClientCommands commands(TestingNode node) {
+    return new ClientCommands(
+        node.proposer,
+        node.leaderTracker,
+        entry -> node.log.store().read(view -> Trial.apply(view, entry)));
   }
 }

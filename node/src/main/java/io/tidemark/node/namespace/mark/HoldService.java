@@ -9,11 +9,14 @@ import io.tidemark.core.namespace.RefHold;
 import io.tidemark.core.namespace.RestoreHistory;
 import io.tidemark.core.register.RegisterCommand;
 import io.tidemark.core.register.RegisterOutcome;
+import io.tidemark.core.restore.RestoreCommand.ResumeMatching;
 import io.tidemark.core.state.View;
 import io.tidemark.core.value.NamespaceName;
+import io.tidemark.node.cluster.peer.Peers;
 import io.tidemark.node.issue.StoredNamespaces;
+import io.tidemark.node.issue.support.SequencePrinting;
+import io.tidemark.node.log.ClientCommands;
 import io.tidemark.node.log.ClusterState;
-import io.tidemark.node.namespace.mark.MarkService.Hold;
 import io.tidemark.node.namespace.mark.MarkService.LineEnd;
 import io.tidemark.node.service.request.Problem;
 import io.tidemark.node.service.request.ProblemException;
@@ -23,30 +26,76 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Function;
 
 /** Shows and ends the holds that a restore puts on namespaces. */
-record Holds(ClusterState state, LineEnds ends, LeaderRanges leader, InstantSource wall) {
+public final class HoldService {
 
-  Hold page(RequestContext context, NamespaceName name, int limit, Optional<String> pageToken) {
+  /** The maximum page size. */
+  public static final int PAGE_MAX = 1_000;
+
+  /** How many IDs a request to resume may name. */
+  public static final int RESUME_IDS_MAX = RegisterCommand.Resume.MARKS_MAX;
+
+  private final ClientCommands commands;
+  private final Peers peers;
+  private final ClusterState state;
+  private final LeaderRanges leader;
+  private final InstantSource wall;
+  private final LineEnds ends;
+  private final PatternResumes patterns;
+
+  public HoldService(
+      ClientCommands commands,
+      Peers peers,
+      ClusterState state,
+      LeaderRanges leader,
+      InstantSource wall,
+      SequencePrinting printing) {
+    this.commands = commands;
+    this.peers = peers;
+    this.state = state;
+    this.leader = leader;
+    this.wall = wall;
+    this.ends = new LineEnds(printing);
+    this.patterns = new PatternResumes(commands, state, ends);
+  }
+
+  /**
+   * Returns whether a namespace is held, and where its lines end.
+   *
+   * @param limit 1 to {@link #PAGE_MAX}
+   * @param pageToken the previous page's {@link Hold#nextPageToken}
+   */
+  public Hold hold(
+      RequestContext context, NamespaceName name, int limit, Optional<String> pageToken) {
+    commands.requireReady();
     return state
         .during(context)
         .read(view -> {
           NamespaceRecord namespace = StoredNamespaces.require(view, context.tenant(), name);
           return RestoreHistory.isHeld(view, namespace)
-              ? ends.page(view, namespace, limit, pageToken)
+              ? ends.page(view, namespace, Math.clamp(limit, 1, PAGE_MAX), pageToken)
               : new Hold(false, RefHold.of(view).holds(namespace), List.of(), Optional.empty());
         });
   }
 
-  /** See {@link MarkService#resume}. */
-  List<LineEnd> resume(
+  /**
+   * Ends a hold.
+   *
+   * @param after the last IDs that were handed out, at most one per line. Other lines continue at
+   *     their marks
+   * @param nothingElseIssued the caller's statement that those marks are right. Without it, each
+   *     open line needs a last ID or an import
+   * @param dryRun whether to only check the request
+   * @return the lines of those IDs
+   */
+  public List<LineEnd> resume(
       RequestContext context,
       NamespaceName name,
       List<String> after,
       boolean nothingElseIssued,
-      boolean dryRun,
-      Function<Command, RegisterOutcome.Resumed> commit) {
+      boolean dryRun) {
+    commands.requireReady();
     NamespaceRecord namespace =
         state.read(view -> StoredNamespaces.require(view, context.tenant(), name));
     List<LastId> lasts =
@@ -79,11 +128,23 @@ record Holds(ClusterState state, LineEnds ends, LeaderRanges leader, InstantSour
             name,
             namespace.generation(),
             lasts.stream().map(last -> last.value(namespace)).toList());
-    if (commit.apply(command).wasHeld()) {
+    var committed = commands.untilDecided(context, command, RegisterOutcome.Resumed.class);
+    peers.applied(committed.position(), MarkService.IN_FORCE_MILLIS_MAX).join();
+    if (committed.outcome().wasHeld()) {
       return lines;
     }
     // The command was ignored. If another request resumed it first, the marks may be too low.
     return state.read(view -> checked(view, namespace, lasts));
+  }
+
+  /**
+   * Ends the holds of the namespaces that match a pattern.
+   *
+   * @param dryRun whether to only report what would happen
+   */
+  public PatternResumes.Sequences resumeMatching(
+      RequestContext context, ResumeMatching command, boolean dryRun) {
+    return patterns.resume(context, command, dryRun);
   }
 
   /** Returns the lines of the IDs, unless the IDs contradict each other or the register. */
@@ -124,4 +185,14 @@ record Holds(ClusterState state, LineEnds ends, LeaderRanges leader, InstantSour
         "%s is not on hold, so resuming does not move it past %s; use POST /v1/namespaces/%s/continue"
             .formatted(namespace.name(), last.id(), namespace.name()));
   }
+
+  /**
+   * The state of a hold.
+   *
+   * @param refsHeld whether it issues plain IDs, but refuses new refs, keys and transactions
+   * @param lines one page of the lines; empty if the namespace is not held
+   * @param nextPageToken empty on the last page
+   */
+  public record Hold(
+      boolean held, boolean refsHeld, List<LineEnd> lines, Optional<String> nextPageToken) {}
 }
