@@ -2,6 +2,7 @@ package io.tidemark.jepsen.spec;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -11,6 +12,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -20,7 +22,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** TLC checks the formal model exhaustively, and finds a violation when any one rule is removed. */
+/**
+ * TLC checks the formal model exhaustively, and finds a violation when any one rule is removed. A
+ * check is skipped if {@code spec/passed.tsv} has its inputs' checksum.
+ */
 @Tag("release")
 class SpecificationTest {
 
@@ -31,37 +36,46 @@ class SpecificationTest {
       Pattern.compile("(?m)^(?:INVARIANTS?|PROPERTY) [\\w ]+$");
 
   private final Tlc tlc = new Tlc(SPECIFICATIONS, Path.of("target", "tlc").toAbsolutePath());
+  private final PassedChecks passed = new PassedChecks(SPECIFICATIONS.resolve("passed.tsv"));
 
   @ParameterizedTest
   @EnumSource
   void theProtocolRepeatsNoId(Model model) throws Exception {
     String configuration = Files.readString(SPECIFICATIONS.resolve(model.configuration()));
 
-    ModelVerdict verdict = measured(model, model.module(), configuration);
-
-    assertEquals(Optional.empty(), verdict.refuted(), verdict::toString);
-    assertTrue(verdict.complete(), verdict::toString);
-    assertTrue(verdict.distinctStates().orElseThrow() >= model.statesMin(), verdict::toString);
+    checkIfChanged(
+        model,
+        model.module(),
+        configuration,
+        "holds in at least %d states".formatted(model.statesMin()),
+        verdict -> {
+          assertEquals(Optional.empty(), verdict.refuted(), verdict::toString);
+          assertTrue(verdict.complete(), verdict::toString);
+          assertTrue(
+              verdict.distinctStates().orElseThrow() >= model.statesMin(), verdict::toString);
+        });
   }
 
   @ParameterizedTest
   @EnumSource
   void removingARuleCausesAViolation(BrokenModel model) throws Exception {
-    ModelVerdict verdict = measured(model, model.module(), broken(model));
-
-    assertEquals(Optional.of(model.refutes()), verdict.refuted(), verdict::toString);
+    checkIfChanged(
+        model,
+        model.module(),
+        broken(model),
+        "refutes " + model.refutes(),
+        verdict ->
+            assertEquals(Optional.of(model.refutes()), verdict.refuted(), verdict::toString));
   }
 
   @Test
   void everyFaultThatAModuleDefinesIsChecked() throws IOException {
     Set<String> written = new TreeSet<>();
-    try (Stream<Path> files = Files.list(SPECIFICATIONS)) {
-      for (Path file : files.filter(file -> file.toString().endsWith(".tla")).toList()) {
-        FAULT
-            .matcher(Files.readString(file))
-            .results()
-            .forEach(fault -> written.add(moduleOf(file) + ": " + fault.group(1)));
-      }
+    for (String module : tlc.modules()) {
+      FAULT
+          .matcher(Files.readString(SPECIFICATIONS.resolve(module + ".tla")))
+          .results()
+          .forEach(fault -> written.add(module + ": " + fault.group(1)));
     }
 
     assertEquals(
@@ -71,9 +85,25 @@ class SpecificationTest {
         written);
   }
 
-  private ModelVerdict measured(Enum<?> run, String module, String configuration)
+  /** Records a pass only on request, because a release's checks must not change the checkout. */
+  private void checkIfChanged(
+      Enum<?> run,
+      String module,
+      String configuration,
+      String expectation,
+      Consumer<ModelVerdict> assertions)
       throws IOException, InterruptedException {
     String name = run.name().toLowerCase(Locale.ROOT);
+    String checksum = tlc.checksum(module, configuration, expectation);
+    assumeFalse(passed.contains(name, checksum), name + " is unchanged since it passed");
+    assertions.accept(measured(name, module, configuration));
+    if (Boolean.getBoolean("golden.write")) {
+      passed.put(name, checksum);
+    }
+  }
+
+  private ModelVerdict measured(String name, String module, String configuration)
+      throws IOException, InterruptedException {
     long begun = System.nanoTime();
     ModelVerdict verdict = tlc.check(name, module, configuration);
     double seconds = (System.nanoTime() - begun) / (double) TimeUnit.SECONDS.toNanos(1);
@@ -99,10 +129,5 @@ class SpecificationTest {
   private static String only(Pattern line, String configuration, String replacement) {
     assertEquals(1, line.matcher(configuration).results().map(MatchResult::group).count());
     return line.matcher(configuration).replaceAll(replacement);
-  }
-
-  private static String moduleOf(Path file) {
-    String name = String.valueOf(file.getFileName());
-    return name.substring(0, name.length() - ".tla".length());
   }
 }

@@ -3,10 +3,18 @@ package io.tidemark.jepsen.spec;
 import java.io.File;
 import java.io.IOException;
 import java.net.URISyntaxException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import tlc2.TLC;
 
 /**
@@ -48,6 +56,52 @@ record Tlc(Path specifications, Path work) {
       process.destroyForcibly();
     }
     return ModelVerdict.of(process.exitValue(), Files.readString(output), output);
+  }
+
+  /**
+   * Returns a checksum of what decides whether a check passes, including TLC itself. It is the same
+   * on every machine.
+   *
+   * @param expectation describes the verdict that the caller accepts
+   */
+  String checksum(String module, String configuration, String expectation) throws IOException {
+    Map<String, String> modules = new TreeMap<>();
+    addWithDependencies(module, modules);
+    String checker = sha256(Files.readAllBytes(archive().toPath()));
+    String inputs =
+        String.join("\0", checker, module, modules.toString(), configuration, expectation);
+    return sha256(inputs.replace("\r\n", "\n").getBytes(StandardCharsets.UTF_8));
+  }
+
+  /** Any mention of a module counts, which needs no parser and can't miss a dependency. */
+  private void addWithDependencies(String module, Map<String, String> texts) throws IOException {
+    String text = Files.readString(specifications.resolve(module + ".tla"));
+    texts.put(module, text);
+    Set<String> words = Set.copyOf(List.of(text.split("\\W+", -1)));
+    for (String other : modules()) {
+      if (words.contains(other) && !texts.containsKey(other)) {
+        addWithDependencies(other, texts);
+      }
+    }
+  }
+
+  /** Returns the names of all modules. */
+  List<String> modules() throws IOException {
+    try (Stream<Path> files = Files.list(specifications)) {
+      return files
+          .map(file -> String.valueOf(file.getFileName()))
+          .filter(name -> name.endsWith(".tla"))
+          .map(name -> name.substring(0, name.length() - ".tla".length()))
+          .toList();
+    }
+  }
+
+  private static String sha256(byte[] bytes) {
+    try {
+      return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(bytes));
+    } catch (NoSuchAlgorithmException e) {
+      throw new IllegalStateException(e);
+    }
   }
 
   private List<String> command(Path directory, String module, Path model) {
