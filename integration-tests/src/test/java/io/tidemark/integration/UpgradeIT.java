@@ -8,8 +8,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.tidemark.core.value.FeatureLevel;
 import io.tidemark.crypto.MasterKey;
+import io.tidemark.tools.FreePorts;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Executors;
@@ -27,9 +29,9 @@ import tools.jackson.databind.JsonNode;
 
 /**
  * Upgrades a cluster with documents under load with {@code upgrade: manual}, rolls it back,
- * upgrades it again and finishes. A busy {@code monotonic} counter must stay in order throughout.
- * {@code -Dtidemark.it.previous=DIR} names the distribution that it begins with; {@code
- * packaging/check-upgrade} sets that.
+ * upgrades it again and finishes. A busy {@code monotonic} counter and thousands of Redis keys must
+ * stay in order throughout. {@code -Dtidemark.it.previous=DIR} names the distribution that it
+ * begins with; {@code packaging/check-upgrade} sets that.
  */
 @ExtendWith(ClusterLogs.class)
 @Tag("release")
@@ -59,6 +61,7 @@ final class UpgradeIT {
 
   @Test
   void documentsSurviveAnUpgradeARollbackAndARestore() throws Exception {
+    List<Integer> redisPorts = listenForRedis();
     cluster.nodes().forEach(this::usePreviousVersion);
     cluster.startAll();
     cluster.awaitAllReady();
@@ -74,22 +77,26 @@ final class UpgradeIT {
 
     ScheduledExecutorService documents = startDocumentLoad();
     try (documents;
+        ManyCounters keys = new ManyCounters(redisPorts, rootKey);
         BalancedLoad load =
             new BalancedLoad(cluster.nodes(), LOAD_PAUSE_NANOS, IdKind.SEQUENCE, IdKind.SNOWFLAKE);
         BalancedLoad counter =
             new BalancedLoad(cluster.nodes(), BUSY_PAUSE_NANOS, IdKind.MONOTONIC)) {
       if (level < FeatureLevel.LATEST) {
         upgradeAndHold();
-        rollBackAndUpgradeAgain();
+        keys.incrementAll(0);
+        rollBackAndUpgradeAgain(keys);
         finishAndRefuseThePreviousVersion();
       } else {
-        upgradeAndRollBackAtTheSameLevel();
+        upgradeAndRollBackAtTheSameLevel(keys);
       }
       awaitCounterInTheLeadersMemory();
+      keys.incrementAll(2);
       load.stop();
       counter.stop();
       Measured.print("upgrade_requests", (double) load.served());
       Measured.print("upgrade_counter_requests", (double) counter.served());
+      Measured.print("upgrade_key_requests", (double) keys.served());
       for (BalancedLoad each : List.of(counter, load)) {
         assertEquals(List.of(), each.wrong());
         assertEquals(List.of(), each.failures());
@@ -136,6 +143,17 @@ final class UpgradeIT {
     }
   }
 
+  /** Returns the nodes' ports. */
+  private List<Integer> listenForRedis() {
+    int first = FreePorts.row(cluster.nodes().size());
+    List<Integer> ports = new ArrayList<>();
+    for (RealNode node : cluster.nodes()) {
+      ports.add(first + ports.size());
+      node.flags().addAll(List.of("--redis", "127.0.0.1:" + ports.getLast()));
+    }
+    return ports;
+  }
+
   private void putDocumentNamespace() {
     level = ok(n1.get(UPGRADE)).path("target_level").asInt();
     Awaitility.await("feature level " + level)
@@ -145,12 +163,13 @@ final class UpgradeIT {
   }
 
   /** Without a new feature level there is nothing to finish, and a rollback stays possible. */
-  private void upgradeAndRollBackAtTheSameLevel() {
+  private void upgradeAndRollBackAtTheSameLevel(ManyCounters keys) {
     cluster.nodes().forEach(node -> restart(node, this::useThisVersion));
     history.write(n1, "upgraded");
     takeSnapshot(n2);
     restart(n2, this::usePreviousVersion);
     restart(n3, this::usePreviousVersion);
+    keys.incrementAll(1);
     history.write(n2, "rolled-back");
     history.verify(n2);
     history.verify(n3);
@@ -176,7 +195,7 @@ final class UpgradeIT {
   }
 
   /** One node returns with a snapshot that this version wrote, and one replays what it logged. */
-  private void rollBackAndUpgradeAgain() {
+  private void rollBackAndUpgradeAgain(ManyCounters keys) {
     takeSnapshot(n2);
     stop(n2);
     assertFinishIsRefused("n2 is not reachable");
@@ -187,6 +206,9 @@ final class UpgradeIT {
     history.write(n2, "rolled-back");
     history.verify(n2);
     history.verify(n3);
+    // The leader decides each number, so it must be one that has read this version's data.
+    cluster.transferLeadership(n2);
+    keys.incrementAll(1);
     tenants.write(n2, "rolled-back");
     cluster.nodes().forEach(tenants::verify);
     restart(n2, this::useThisVersion);
@@ -214,8 +236,22 @@ final class UpgradeIT {
     n3.awaitReady(RealCluster.PATIENCE);
     awaitMigrated(n3);
     assertEquals(FeatureLevel.LATEST, ok(finish(n3)).path("previous_level").asInt());
-    String events = n1.get("/v1/events?limit=1000").body();
+    String events = upgradeEvents();
     assertEquals(1, events.split("\"cluster.upgraded\"", -1).length - 1, events);
+  }
+
+  private String upgradeEvents() {
+    StringBuilder events = new StringBuilder();
+    String after = "";
+    while (true) {
+      Answer page = n1.get("/v1/events?action=cluster.upgraded" + after);
+      assertTrue(page.ok(), page::toString);
+      events.append(page.body());
+      if (!page.header("Tidemark-More").equals("true")) {
+        return events.toString();
+      }
+      after = "&after=" + page.header("Last-Event-ID");
+    }
   }
 
   /** Shows that the counter stays in order while it moves from the log to the leader's memory. */
