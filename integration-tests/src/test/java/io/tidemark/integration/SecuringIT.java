@@ -21,10 +21,11 @@ import tools.jackson.databind.JsonNode;
 /**
  * Enables access control and then peer TLS on a cluster under load, following the operator's guide.
  * {@code -Dtidemark.it.previous=DIR} begins with the nodes of another distribution, which are
- * upgraded first.
+ * upgraded first. The second tag makes the release suite run it only in that form.
  */
 @ExtendWith(ClusterLogs.class)
 @Tag("release")
+@Tag("upgrade")
 final class SecuringIT {
 
   private static final @Nullable String PREVIOUS = System.getProperty("tidemark.it.previous");

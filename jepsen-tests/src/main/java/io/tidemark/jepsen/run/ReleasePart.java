@@ -22,7 +22,7 @@ record ReleasePart(String name, String script) {
 
   /** Packaging refuses a checkout with changes, and new results are changes. */
   private static final String IN_CLONE =
-      "rm -rf target/clone; git clone -q . target/clone; cd target/clone; " + BUILD;
+      "rm -rf target/clone; git clone -q . target/clone; cd target/clone; ";
 
   private static final String LARGE_MODELS =
       """
@@ -39,8 +39,12 @@ record ReleasePart(String name, String script) {
   /** Every tier of Maven's tests. Six parts share them, so that none takes too long to repeat. */
   private static final String FULL = MAVEN + "-Pfull ";
 
-  private static final String ONLY_INTEGRATION_TESTS =
-      "-pl integration-tests -am verify -Dtest=none -Dsurefire.failIfNoSpecifiedTests=false ";
+  /** The phase {@code verify} would replace the distribution, and train its AOT caches again. */
+  private static final String INTEGRATION_TESTS =
+      BUILD
+          + FULL
+          + "-pl integration-tests -am test failsafe:integration-test failsafe:verify"
+          + " -Dtest=none -Dsurefire.failIfNoSpecifiedTests=false ";
 
   /**
    * What every release must pass besides {@code .ci/run}. On two cores, it should take at most
@@ -105,10 +109,10 @@ record ReleasePart(String name, String script) {
             FULL + "test -Dgroups=release -DexcludedGroups=member-changes,flipped-bits"),
         new ReleasePart("flipped-bits", FULL + "test -Dgroups=flipped-bits"),
         new ReleasePart("member-changes", FULL + "test -Dgroups=member-changes"),
+        new ReleasePart("integration-tests", INTEGRATION_TESTS + "-DexcludedGroups=release"),
         new ReleasePart(
-            "integration-tests", FULL + ONLY_INTEGRATION_TESTS + "-DexcludedGroups=release"),
-        new ReleasePart(
-            "integration-scenarios", FULL + ONLY_INTEGRATION_TESTS + "-Dgroups=release"),
+            "integration-scenarios",
+            INTEGRATION_TESTS + "-Dgroups=release -DexcludedGroups=upgrade"),
         test("simulation-mutants", "statemachine", "MutantTest"),
         jepsen(
             "issuers-short",
@@ -122,7 +126,7 @@ record ReleasePart(String name, String script) {
                 + THREE_FAULTS),
         new ReleasePart("upgrade-previous", "packaging/check-upgrade"),
         new ReleasePart("upgrade-older", "packaging/check-upgrade older"),
-        new ReleasePart("packages", IN_CLONE + "packaging/test-packages"),
+        new ReleasePart("packages", IN_CLONE + BUILD + "packaging/test-packages"),
         new ReleasePart("check-release", IN_CLONE + "packaging/check-release"),
         new ReleasePart("shipping", "packaging/check-shipping"),
         new ReleasePart(
@@ -145,8 +149,9 @@ record ReleasePart(String name, String script) {
         new ReleasePart(
             "large-purge",
             MAVEN
-                + ONLY_INTEGRATION_TESTS
-                + "-Dit.test=TenantPurgeIT -Dtidemark.it.full=true"
+                + "-pl integration-tests -am verify -Dtest=none"
+                + " -Dsurefire.failIfNoSpecifiedTests=false"
+                + " -Dit.test=TenantPurgeIT -Dtidemark.it.full=true"
                 + " -Dtidemark.test.documents=1000000"),
         test("simulation", "statemachine", "SimulationTest -Dsimulation.seeds=20000"),
         test(
