@@ -8,8 +8,8 @@ import io.tidemark.node.service.Admission;
 import io.tidemark.node.service.request.Problem;
 import io.tidemark.node.service.request.ProblemException;
 import io.tidemark.node.service.request.Result;
-import io.tidemark.redis.Counters.Client;
 import io.tidemark.redis.KeySets.SetResult;
+import io.tidemark.redis.Keyspace.Client;
 import java.util.List;
 import java.util.Optional;
 
@@ -36,8 +36,8 @@ record CounterRaise(Admission admission, Client client, NamespaceName name, long
    * nothing if that is in doubt or was refused, so that a linearizable read must decide.
    */
   Optional<SetResult> ifBelow() {
-    Counters counters = client.login().counters();
-    if (!(counters.get(client, name, Consistency.LOCAL)
+    Keyspace keyspace = client.login().keyspace();
+    if (!(keyspace.get(client, name, Consistency.LOCAL)
             instanceof Result.Success<CounterStatus>(CounterStatus counter))
         || !counter.frozen()
         || !PlainRule.issuesFromMark(counter)
@@ -46,7 +46,7 @@ record CounterRaise(Admission admission, Client client, NamespaceName name, long
         || !client.context().caller().may(Permission.MANAGE, name)) {
       return Optional.empty();
     }
-    return switch (counters.raise(client, name, last + 1, false)) {
+    return switch (keyspace.raise(client, name, last + 1, false)) {
       case Result.Success<List<String>> _ -> Optional.of(new SetResult(true, counter));
       case Result.Failure<List<String>>(Problem problem)
           when problem.effect() == Problem.Effect.REFUSED
@@ -58,7 +58,7 @@ record CounterRaise(Admission admission, Client client, NamespaceName name, long
 
   /** Refuses the command if there is no room to raise a key that is still deleted. */
   void requireRoom() {
-    if (client.login().counters().raise(client, name, last + 1, true)
+    if (client.login().keyspace().raise(client, name, last + 1, true)
             instanceof Result.Failure<List<String>>(Problem problem)
         && problem.code() != Problem.Code.NAMESPACE_NOT_FOUND
         && problem.code() != Problem.Code.MARK_NOT_RAISED) {
@@ -76,15 +76,15 @@ record CounterRaise(Admission admission, Client client, NamespaceName name, long
     // In mode range nodes may hold numbers below the mark. Any raise makes them drop those.
     long next = Math.max(last, mark) + 1;
     requirePermission(counter, next);
-    Counters counters = client.login().counters();
-    Result<List<String>> raised = counters.raise(client, name, next, false);
+    Keyspace keyspace = client.login().keyspace();
+    Result<List<String>> raised = keyspace.raise(client, name, next, false);
     if (raised instanceof Result.Failure<List<String>>(Problem problem)
         && problem.code() == Problem.Code.MARK_NOT_RAISED) {
       if (attempt == ATTEMPTS_MAX) {
         throw ProblemException.unavailable(
             problem.code(), "other clients keep moving the mark of %s; retry".formatted(name));
       }
-      return attempt(counters.get(client, name, Consistency.LINEARIZABLE).orThrow(), attempt + 1);
+      return attempt(keyspace.get(client, name, Consistency.LINEARIZABLE).orThrow(), attempt + 1);
     }
     List<String> warnings = raised.orThrow();
     if (!warnings.isEmpty()) {

@@ -1,6 +1,5 @@
 package io.tidemark.redis;
 
-import io.netty.handler.codec.http.HttpMethod;
 import io.tidemark.core.series.SeriesCommand;
 import io.tidemark.core.value.NamespaceName;
 import io.tidemark.http.api.id.GeneratedIds;
@@ -10,16 +9,15 @@ import io.tidemark.http.api.register.SeededSeries;
 import io.tidemark.http.api.register.SeriesList;
 import io.tidemark.http.api.register.SeriesPage;
 import io.tidemark.http.api.register.SeriesValues;
-import io.tidemark.http.json.ApiJson;
 import io.tidemark.node.service.request.RequestProgress.Wait;
-import io.tidemark.redis.Counters.Client;
+import io.tidemark.redis.Keyspace.Client;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 
 /** The hashes of an issuer, which it reaches through a voter's HTTP API. */
-record ForwardedHashes(ForwardedCounters voter) implements Hashes {
+record ForwardedHashes(VoterApi voter) implements Hashes {
 
   @Override
   public List<String> take(Client client, NamespaceName hash, List<String> fields, int countEach) {
@@ -28,12 +26,13 @@ record ForwardedHashes(ForwardedCounters voter) implements Hashes {
         countEach == 1
             ? Map.of("namespace", hash.value(), "series", fields)
             : Map.of("namespace", hash.value(), "series", fields.getFirst(), "count", countEach);
-    return Objects.requireNonNull(post(client, "/generate", request, GeneratedIds.class).ids());
+    return Objects.requireNonNull(
+        voter.post(client, "/generate", request, GeneratedIds.class).ids());
   }
 
   @Override
   public SeriesValues read(Client client, NamespaceName hash, List<String> fields) {
-    return post(client, path(hash, "/read"), new SeriesList(fields), SeriesValues.class);
+    return voter.post(client, path(hash, "/read"), new SeriesList(fields), SeriesValues.class);
   }
 
   @Override
@@ -41,24 +40,22 @@ record ForwardedHashes(ForwardedCounters voter) implements Hashes {
       Client client, NamespaceName hash, List<SeriesCommand.Last> values, boolean ifAbsent) {
     var seeds =
         values.stream().map(last -> new SeedRequest.SeriesSeed(last.name(), last.value())).toList();
-    return post(client, path(hash, "/seed"), new SeedRequest(seeds, ifAbsent), SeededSeries.class)
+    return voter
+        .post(client, path(hash, "/seed"), new SeedRequest(seeds, ifAbsent), SeededSeries.class)
         .created();
   }
 
   @Override
   public int delete(Client client, NamespaceName hash, List<String> fields) {
-    return post(client, path(hash, "/delete"), new SeriesList(fields), DeletedSeries.class)
+    return voter
+        .post(client, path(hash, "/delete"), new SeriesList(fields), DeletedSeries.class)
         .deleted();
   }
 
   @Override
   public SeriesPage list(Client client, NamespaceName hash, int limit, Optional<String> pageToken) {
     String query = "?limit=" + limit + pageToken.map(token -> "&page_token=" + token).orElse("");
-    return voter.call(client, HttpMethod.GET, path(hash, query), new byte[0], SeriesPage.class);
-  }
-
-  private <T> T post(Client client, String uri, Object body, Class<T> response) {
-    return voter.call(client, HttpMethod.POST, uri, ApiJson.write(body), response);
+    return voter.get(client, path(hash, query), SeriesPage.class);
   }
 
   private static String path(NamespaceName hash, String rest) {

@@ -5,7 +5,6 @@ import io.tidemark.core.namespace.SequenceRule;
 import io.tidemark.core.series.SeriesCommand;
 import io.tidemark.core.value.NamespaceKey;
 import io.tidemark.core.value.NamespaceName;
-import io.tidemark.http.api.namespace.CounterStatus;
 import io.tidemark.http.capacity.WaitingRequests.Claim;
 import io.tidemark.node.namespace.Consistency;
 import io.tidemark.node.namespace.RedisKeyService;
@@ -17,10 +16,10 @@ import io.tidemark.node.service.request.ProblemException;
 import io.tidemark.node.service.request.RequestContext;
 import io.tidemark.node.service.request.Result;
 import io.tidemark.node.service.request.RunningRequest;
-import io.tidemark.redis.Counters.Client;
-import io.tidemark.redis.Counters.Login;
+import io.tidemark.redis.KeyHomes.Found;
+import io.tidemark.redis.Keyspace.Client;
+import io.tidemark.redis.Keyspace.Login;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiFunction;
@@ -49,18 +48,19 @@ record HashAccess(KeyAccess access) {
         requestId,
         needed,
         key,
-        client ->
-            access
+        client -> {
+          if (ifMissing != null) {
+            return access
                 .homes()
-                .atHome(
-                    client,
-                    key,
-                    needed,
-                    stored -> onStored(client, stored, Consistency.LOCAL, ifMissing, paced),
-                    (vacant, confirmed) ->
-                        ifMissing == null
-                            ? create(client, vacant, confirmed, paced)
-                            : Optional.of(Result.of(ifMissing)).filter(_ -> confirmed)));
+                .find(client, key, needed)
+                .map(stored -> onStored(client, stored, Consistency.LOCAL, ifMissing, paced))
+                .orElse(Result.of(ifMissing));
+          }
+          Found found = access.homes().findOrCreate(client, key, needed, PlainRule.ofHash());
+          return found.created() == null
+              ? onStored(client, found.key(), Consistency.LOCAL, null, paced)
+              : Result.of(paced.apply(client, found.key().name()));
+        });
   }
 
   /** Lets a scan or a large read take a turn, as it does over HTTP. */
@@ -102,23 +102,12 @@ record HashAccess(KeyAccess access) {
             .formatted(key.name(), SetAdvice.undelete(namespace, SequenceRule.DEFAULT.start())));
   }
 
-  private <T> Optional<Result<T>> create(
-      Client client, RedisKey key, boolean confirmed, BiFunction<Client, NamespaceName, T> action) {
-    return switch (new KeyCreation(access.node().admission())
-        .createNew(client, key, PlainRule.ofHash(key.description()))) {
-      case Result.Success<CounterStatus> _ ->
-          Optional.of(Result.of(action.apply(client, key.name())));
-      case Result.Failure<CounterStatus>(Problem problem) ->
-          KeyCreation.unlessOvertaken(problem, confirmed);
-    };
-  }
-
   /** Returns a hash's namespace if its numbers can be taken without a thread, or else null. */
   @Nullable NamespaceName known(Caller caller, Login login, RedisKey key) {
     return caller.pending() == null
             && access.node().admission().isInForce(Permission.ISSUE)
             && caller.may(Permission.ISSUE, key.name())
-            && login.counters().peek(caller.tenant(), key)
+            && login.keyspace().peek(caller.tenant(), key)
                 instanceof RedisKeyService.Known.Hash(NamespaceName home)
         ? home
         : null;
@@ -146,7 +135,7 @@ record HashAccess(KeyAccess access) {
           null,
           (client, hash) ->
               login
-                  .counters()
+                  .keyspace()
                   .hashes()
                   .take(client.reportingTo(context.progress()), hash, fields, countEach));
     }
@@ -161,7 +150,7 @@ record HashAccess(KeyAccess access) {
 
   /** Returns a field's last number, and creates a missing field. Blocks. */
   long incrementByZero(Client client, NamespaceName hash, String field) {
-    Hashes hashes = client.login().counters().hashes();
+    Hashes hashes = client.login().keyspace().hashes();
     Long last = hashes.read(client, hash, List.of(field)).series().getFirst().last();
     if (last == null) {
       access.node().admission().require(client.context().caller(), Permission.CREATE, hash);

@@ -8,7 +8,7 @@ import io.tidemark.http.api.register.SeriesValues;
 import io.tidemark.node.service.request.Problem;
 import io.tidemark.node.service.request.RequestContext;
 import io.tidemark.node.service.request.Result;
-import io.tidemark.redis.Counters.Client;
+import io.tidemark.redis.Keyspace.Client;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -139,7 +139,7 @@ final class HashCommands {
   private CompletionStage<Supplier<IndexedResponses>> others(
       Session session, List<HashRequest> requests) {
     HashRequest first = requests.getFirst();
-    Hashes hashes = session.login().counters().hashes();
+    Hashes hashes = session.login().keyspace().hashes();
     return switch (first.action()) {
       case HashRequest.Simple.READ -> read(session, requests);
       case HashRequest.Simple.DELETE ->
@@ -199,7 +199,7 @@ final class HashCommands {
                 Permission.READ,
                 requests.getFirst().key(),
                 missing,
-                (client, hash) -> client.login().counters().hashes().read(client, hash, fields)),
+                (client, hash) -> client.login().keyspace().hashes().read(client, hash, fields)),
         values ->
             (index, out) -> {
               HashRequest request = requests.get(index);
@@ -242,7 +242,7 @@ final class HashCommands {
                 new Scanned(0, List.of()),
                 (client, hash) -> {
                   NamespaceKey key = new NamespaceKey(client.context().tenant(), hash);
-                  Hashes hashes = client.login().counters().hashes();
+                  Hashes hashes = client.login().keyspace().hashes();
                   SeriesPage page =
                       hashes.list(client, hash, scan.count(), cursors.token(key, scan.cursor()));
                   return new Scanned(

@@ -5,7 +5,7 @@ import io.tidemark.core.value.NamespaceName;
 import io.tidemark.http.api.register.SeriesPage;
 import io.tidemark.http.api.register.SeriesValues;
 import io.tidemark.node.service.request.ProblemException;
-import io.tidemark.redis.Counters.Client;
+import io.tidemark.redis.Keyspace.Client;
 import java.util.List;
 import java.util.Optional;
 

@@ -11,32 +11,21 @@ import io.tidemark.node.service.Admission;
 import io.tidemark.node.service.request.Problem;
 import io.tidemark.node.service.request.ProblemException;
 import io.tidemark.node.service.request.Result;
-import io.tidemark.redis.Counters.Client;
+import io.tidemark.redis.Keyspace.Client;
+import io.tidemark.redis.Keyspace.Created;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** Creates the namespaces of keys, and revives deleted ones. Thread-safe; the methods block. */
 record KeyCreation(Admission admission) {
 
-  Result<CounterStatus> createNew(Client client, RedisKey key, long start) {
-    return createNew(client, key, PlainRule.startingAt(start, key.description()));
-  }
-
+  /** Creates the namespace of a key whose home is vacant. */
   Result<CounterStatus> createNew(Client client, RedisKey key, NamespaceRule rule) {
     Problem refusal = creationRefusal(client, key, rule);
     return refusal == null
-        ? client.login().counters().createNew(client, key, rule)
+        ? client.login().keyspace().createNew(client, key, rule)
         : Result.failure(refusal);
-  }
-
-  /** Returns the failure of a key's creation, or nothing if the key may exist after all. */
-  static <T> Optional<Result<T>> unlessOvertaken(Problem problem, boolean confirmed) {
-    boolean forbidden = problem.code() == Problem.Code.NOT_ALLOWED;
-    return isConcurrentCreate(problem) || (forbidden && !confirmed)
-        ? Optional.empty()
-        : Optional.of(Result.failure(problem));
   }
 
   /**
@@ -44,8 +33,8 @@ record KeyCreation(Admission admission) {
    *
    * @param check may refuse the revival by throwing a {@link ProblemException}
    */
-  Result<Boolean> createAtSeed(Client client, RedisKey key, Consumer<DeletedCounter> check) {
-    return switch (client.login().counters().getDeleted(client, key.name())) {
+  Result<Created> createAtSeed(Client client, RedisKey key, Consumer<DeletedCounter> check) {
+    return switch (client.login().keyspace().getDeleted(client, key.name())) {
       case Result.Success<DeletedCounter>(DeletedCounter deleted) ->
           Result.attempt(() -> {
             check.accept(deleted);
@@ -70,16 +59,17 @@ record KeyCreation(Admission admission) {
    *
    * @param isRequested whether the client gave the start, so that the advice must end with a raise
    */
-  Result<Boolean> createNamespace(
+  Result<Created> createNamespace(
       Client client, RedisKey redisKey, long start, boolean isRequested) {
     NamespaceName name = redisKey.name();
     NamespaceKey key = new NamespaceKey(client.context().tenant(), name);
-    Problem refusal = creationRefusal(client, redisKey, PlainRule.startingAt(start));
+    NamespaceRule rule = PlainRule.startingAt(start, redisKey.description());
+    Problem refusal = creationRefusal(client, redisKey, rule);
     if (refusal != null) {
       return Result.failure(refusal);
     }
-    Result<Boolean> created = client.login().counters().create(client, redisKey, start);
-    if (created instanceof Result.Failure<Boolean>(Problem problem)
+    Result<Created> created = client.login().keyspace().create(client, name, rule);
+    if (created instanceof Result.Failure<Created>(Problem problem)
         && problem.code() == Problem.Code.RULE_FROZEN) {
       long next = isRequested ? start : SequenceRule.DEFAULT.start();
       return Result.failure(

@@ -2,16 +2,19 @@ package io.tidemark.redis;
 
 import io.tidemark.access.Permission;
 import io.tidemark.access.Principal;
+import io.tidemark.core.namespace.NamespaceRule;
 import io.tidemark.core.value.NamespaceName;
 import io.tidemark.core.value.TenantId;
 import io.tidemark.http.api.namespace.CounterHome;
+import io.tidemark.http.api.namespace.CounterStatus;
 import io.tidemark.node.NodeServices;
 import io.tidemark.node.namespace.Consistency;
 import io.tidemark.node.service.Caches;
 import io.tidemark.node.service.request.Caller;
 import io.tidemark.node.service.request.Problem;
+import io.tidemark.node.service.request.ProblemException;
 import io.tidemark.node.service.request.Result;
-import io.tidemark.redis.Counters.Client;
+import io.tidemark.redis.Keyspace.Client;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -31,6 +34,7 @@ final class KeyHomes {
   private static final int ATTEMPTS_MAX = 4;
 
   private final NodeServices node;
+  private final KeyCreation creation;
   private final Map<Cached, Home> plain = new ConcurrentHashMap<>();
 
   /**
@@ -54,26 +58,19 @@ final class KeyHomes {
    */
   record Home(NamespaceName name, boolean ranged) {}
 
-  /** Handles a key that has a namespace. */
-  interface IfStored<T> {
+  /**
+   * A key that has a namespace.
+   *
+   * @param key {@linkplain RedisKey#at at its home}
+   * @param created the namespace if this call created it. Otherwise it may be a deleted one
+   */
+  record Found(RedisKey key, @Nullable CounterStatus created) {}
 
-    /** Returns the result. */
-    Result<T> apply(RedisKey key);
-  }
-
-  /** Handles a key that has no namespace yet. */
-  interface IfVacant<T> {
-
-    /**
-     * Returns the result, or nothing to look for the namespace again.
-     *
-     * @param confirmed whether a linearizable read has found none
-     */
-    Optional<Result<T>> apply(RedisKey key, boolean confirmed);
-  }
+  private record Place(RedisKey key, boolean vacant) {}
 
   KeyHomes(NodeServices node) {
     this.node = node;
+    this.creation = new KeyCreation(node.admission());
   }
 
   /** Returns the cached namespace, or null. The caller's permission on it is not checked. */
@@ -95,48 +92,66 @@ final class KeyHomes {
   }
 
   /**
-   * Continues with the key {@linkplain RedisKey#at at its home}. Blocks.
+   * Returns the key {@linkplain RedisKey#at at its home}, or nothing if a linearizable read has
+   * found that vacant. Blocks, and throws a {@link ProblemException}.
    *
    * @param permissions the caller has them on the key's folded name
    */
-  <T> Result<T> atHome(
-      Client client,
-      RedisKey key,
-      Set<Permission> permissions,
-      IfStored<T> ifStored,
-      IfVacant<T> ifVacant) {
+  Optional<RedisKey> find(Client client, RedisKey key, Set<Permission> permissions) {
+    Result<Place> local = place(client, key, permissions, Consistency.LOCAL);
+    Place place =
+        mayLackOptIn(local) || local.orThrow().vacant()
+            ? place(client, key, permissions, Consistency.LINEARIZABLE).orThrow()
+            : local.orThrow();
+    return place.vacant() ? Optional.empty() : Optional.of(place.key());
+  }
+
+  /** Like {@link #find}, but creates a missing namespace with a rule and the key's description. */
+  Found findOrCreate(Client client, RedisKey key, Set<Permission> permissions, NamespaceRule rule) {
     for (int attempt = 1; attempt <= ATTEMPTS_MAX; attempt++) {
-      boolean confirmed = attempt > 1;
-      Consistency consistency = confirmed ? Consistency.LINEARIZABLE : Consistency.LOCAL;
-      Optional<Result<T>> result =
-          switch (client.login().counters().home(client, key, consistency)) {
-            // This node may not have applied an operator's opt-in yet.
-            case Result.Failure<CounterHome>(Problem problem) ->
-                !confirmed && problem.code() == Problem.Code.PRECONDITION_FAILED
-                    ? Optional.empty()
-                    : Optional.of(Result.failure(problem));
-            case Result.Success<CounterHome>(CounterHome home) -> {
-              RedisKey placed = key.at(new NamespaceName(home.name()));
-              Problem refusal =
-                  placed.name().equals(key.name())
-                      ? null
-                      : refusal(client.context().caller(), permissions, placed.name());
-              if (refusal != null) {
-                yield Optional.of(Result.failure(refusal));
-              }
-              yield home.vacant()
-                  ? ifVacant.apply(placed, confirmed)
-                  : Optional.of(ifStored.apply(placed));
-            }
-          };
-      if (result.isPresent()) {
-        return result.get();
+      boolean local = attempt == 1;
+      Result<Place> place =
+          place(client, key, permissions, local ? Consistency.LOCAL : Consistency.LINEARIZABLE);
+      if (local && mayLackOptIn(place)) {
+        continue;
+      }
+      RedisKey placed = place.orThrow().key();
+      if (!place.orThrow().vacant()) {
+        return new Found(placed, null);
+      }
+      Result<CounterStatus> created =
+          creation.createNew(client, placed, rule.withDescription(placed.description()));
+      boolean mayExist =
+          created.failedWith(Problem.Code.PRECONDITION_FAILED)
+              || (local && created.failedWith(Problem.Code.NOT_ALLOWED));
+      if (!mayExist) {
+        return new Found(placed, created.orThrow());
       }
     }
-    return Result.failure(
-        Problem.unavailable(
-            Problem.Code.PRECONDITION_FAILED,
-            "namespace %s was changed concurrently; retry".formatted(key.name())));
+    throw ProblemException.unavailable(
+        Problem.Code.PRECONDITION_FAILED,
+        "namespace %s was changed concurrently; retry".formatted(key.name()));
+  }
+
+  private Result<Place> place(
+      Client client, RedisKey key, Set<Permission> permissions, Consistency consistency) {
+    return Result.attempt(() -> {
+      CounterHome home = client.login().keyspace().home(client, key, consistency).orThrow();
+      RedisKey placed = key.at(new NamespaceName(home.name()));
+      Problem refusal =
+          placed.name().equals(key.name())
+              ? null
+              : refusal(client.context().caller(), permissions, placed.name());
+      if (refusal != null) {
+        throw new ProblemException(refusal);
+      }
+      return new Place(placed, home.vacant());
+    });
+  }
+
+  /** A local read refuses a second spelling until this node has applied an operator's opt-in. */
+  private static boolean mayLackOptIn(Result<Place> local) {
+    return local.failedWith(Problem.Code.PRECONDITION_FAILED);
   }
 
   /** Returns why a caller lacks one of the permissions on a namespace, or null. */

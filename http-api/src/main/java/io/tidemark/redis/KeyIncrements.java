@@ -18,10 +18,11 @@ import io.tidemark.node.service.request.Problem;
 import io.tidemark.node.service.request.RequestContext;
 import io.tidemark.node.service.request.RequestProgress.Wait;
 import io.tidemark.node.service.request.Result;
-import io.tidemark.redis.Counters.Client;
-import io.tidemark.redis.Counters.Login;
+import io.tidemark.redis.KeyHomes.Found;
 import io.tidemark.redis.KeyHomes.Home;
-import java.util.Optional;
+import io.tidemark.redis.Keyspace.Client;
+import io.tidemark.redis.Keyspace.Created;
+import io.tidemark.redis.Keyspace.Login;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
@@ -40,14 +41,12 @@ final class KeyIncrements {
 
   private final KeyAccess access;
   private final NodeServices node;
-
   private final KeyHomes homes;
   private final KeyCreation creation;
 
   KeyIncrements(KeyAccess access) {
     this.access = access;
     this.node = access.node();
-
     this.homes = access.homes();
     this.creation = new KeyCreation(node.admission());
   }
@@ -102,7 +101,7 @@ final class KeyIncrements {
     if (!caller.may(Permission.ISSUE, key.name())) {
       return null;
     }
-    return switch (login.counters().peek(caller.tenant(), key)) {
+    return switch (login.keyspace().peek(caller.tenant(), key)) {
       case Known.Plain(NamespaceName home, boolean frozen, boolean ranged) -> {
         if (frozen) {
           homes.cache(caller, key, new Home(home, ranged));
@@ -155,17 +154,15 @@ final class KeyIncrements {
   private Result<IssuedIds> prepareAndIssue(
       Client client, RedisKey key, Function<NamespaceName, Result<IssuedIds>> issue) {
     client.context().progress().waitFor(Wait.LOOKUP);
-    return homes.atHome(
-        client,
-        key,
-        KeyAccess.TO_ISSUE,
-        stored -> issueStored(client, key, stored, issue),
-        (vacant, confirmed) ->
-            switch (creation.createNew(client, vacant, SequenceRule.DEFAULT.start())) {
-              case Result.Success<CounterStatus> _ -> Optional.of(issue.apply(vacant.name()));
-              case Result.Failure<CounterStatus>(Problem problem) ->
-                  KeyCreation.unlessOvertaken(problem, confirmed);
-            });
+    NamespaceRule rule = PlainRule.startingAt(SequenceRule.DEFAULT.start());
+    return switch (Result.attempt(
+        () -> homes.findOrCreate(client, key, KeyAccess.TO_ISSUE, rule))) {
+      case Result.Success<Found>(Found found) ->
+          found.created() == null
+              ? issueStored(client, key, found.key(), issue)
+              : issue.apply(found.key().name());
+      case Result.Failure<Found>(Problem problem) -> Result.failure(problem);
+    };
   }
 
   private Result<IssuedIds> issueStored(
@@ -200,7 +197,7 @@ final class KeyIncrements {
         Result::of,
         () -> {
           if (creation.createAtSeed(client, key, _ -> {})
-                  instanceof Result.Failure<Boolean>(Problem problem)
+                  instanceof Result.Failure<Created>(Problem problem)
               && !KeyCreation.isConcurrentCreate(problem)) {
             return Result.failure(problem);
           }

@@ -5,8 +5,8 @@ import io.tidemark.http.api.namespace.CounterStatus;
 import io.tidemark.node.namespace.Consistency;
 import io.tidemark.node.service.request.Problem;
 import io.tidemark.node.service.request.Result;
-import io.tidemark.redis.Counters.Client;
-import io.tidemark.redis.Counters.Login;
+import io.tidemark.redis.Keyspace.Client;
+import io.tidemark.redis.Keyspace.Login;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
@@ -55,7 +55,7 @@ record KeyReads(KeyAccess access) {
     AtomicReference<@Nullable Problem> unavailable = new AtomicReference<>();
     return client
         .login()
-        .counters()
+        .keyspace()
         .readEach(
             client,
             keys,
@@ -79,15 +79,11 @@ record KeyReads(KeyAccess access) {
 
   private Result<Optional<CounterStatus>> find(
       Client client, Set<Permission> permissions, RedisKey key, Consistency consistency) {
-    return access
-        .homes()
-        .atHome(
-            client,
-            key,
-            permissions,
-            stored -> findStored(client, stored, consistency),
-            (_, confirmed) ->
-                confirmed ? Optional.of(Result.of(Optional.empty())) : Optional.empty());
+    return Result.attempt(() ->
+        access
+            .homes()
+            .find(client, key, permissions)
+            .flatMap(stored -> findStored(client, stored, consistency).orThrow()));
   }
 
   private static Result<Optional<CounterStatus>> findStored(

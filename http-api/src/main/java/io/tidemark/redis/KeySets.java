@@ -7,8 +7,10 @@ import io.tidemark.node.namespace.Consistency;
 import io.tidemark.node.service.Admission;
 import io.tidemark.node.service.request.Problem;
 import io.tidemark.node.service.request.Result;
-import io.tidemark.redis.Counters.Client;
-import io.tidemark.redis.Counters.Login;
+import io.tidemark.redis.KeyHomes.Found;
+import io.tidemark.redis.Keyspace.Client;
+import io.tidemark.redis.Keyspace.Created;
+import io.tidemark.redis.Keyspace.Login;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletionStage;
@@ -40,32 +42,21 @@ final class KeySets {
   CompletionStage<Result<SetResult>> set(
       Login login, String requestId, RedisKey key, RedisKeyRequest.Create create) {
     return access.run(
-        login,
-        requestId,
-        KeyAccess.TO_ISSUE,
-        key,
-        client ->
-            access
-                .homes()
-                .atHome(
-                    client,
-                    key,
-                    KeyAccess.TO_ISSUE,
-                    stored -> setStored(client, stored, create),
-                    (vacant, confirmed) -> setNew(client, vacant, create, confirmed)));
+        login, requestId, KeyAccess.TO_ISSUE, key, client -> set(client, key, create));
   }
 
-  private Optional<Result<SetResult>> setNew(
-      Client client, RedisKey key, RedisKeyRequest.Create create, boolean confirmed) {
-    return switch (creation.createNew(client, key, create.last() + 1)) {
-      case Result.Success<CounterStatus>(CounterStatus counter) ->
-          Optional.of(
-              needsRaise(counter, create)
-                  ? new CounterRaise(admission, client, key.name(), create.last()).from(counter)
-                  : setResult(false, counter, create));
-      case Result.Failure<CounterStatus>(Problem problem) ->
-          KeyCreation.unlessOvertaken(problem, confirmed);
-    };
+  private Result<SetResult> set(Client client, RedisKey key, RedisKeyRequest.Create create) {
+    Found found =
+        access
+            .homes()
+            .findOrCreate(client, key, KeyAccess.TO_ISSUE, PlainRule.startingAt(create.last() + 1));
+    CounterStatus created = found.created();
+    if (created == null) {
+      return setStored(client, found.key(), create);
+    }
+    return needsRaise(created, create)
+        ? new CounterRaise(admission, client, found.key().name(), create.last()).from(created)
+        : setResult(false, created, create);
   }
 
   private Result<SetResult> setStored(Client client, RedisKey key, RedisKeyRequest.Create create) {
@@ -89,18 +80,18 @@ final class KeySets {
         () -> {
           OptionalLong seed =
               create.ifAbsent() ? seedAbove(client, name, create.last()) : OptionalLong.empty();
-          Result<Boolean> created =
+          Result<Created> created =
               seed.isPresent()
                   ? creation.createNamespace(client, key, seed.getAsLong(), false)
                   : createOrRevive(client, key, create, raise);
           return switch (created) {
-            case Result.Success<Boolean> _ when seed.isPresent() -> readBack.apply(ifPresent);
-            case Result.Success<Boolean>(Boolean frozen) ->
+            case Result.Success<Created> _ when seed.isPresent() -> readBack.apply(ifPresent);
+            case Result.Success<Created>(Created(boolean frozen)) ->
                 readBack.apply(counter ->
                     needsRaise(counter, create)
                         ? raise.from(counter)
                         : setResult(frozen, counter, create));
-            case Result.Failure<Boolean>(Problem problem) ->
+            case Result.Failure<Created>(Problem problem) ->
                 KeyCreation.isConcurrentCreate(problem)
                     ? readBack.apply(ifPresent)
                     : Result.failure(problem);
@@ -113,7 +104,7 @@ final class KeySets {
    * as it was, and then finds that it exists.
    */
   private static OptionalLong seedAbove(Client client, NamespaceName name, long last) {
-    Result<DeletedCounter> deleted = client.login().counters().getDeleted(client, name);
+    Result<DeletedCounter> deleted = client.login().keyspace().getDeleted(client, name);
     if (deleted.failedWith(Problem.Code.NAMESPACE_NOT_FOUND)) {
       return OptionalLong.empty();
     }
@@ -134,13 +125,13 @@ final class KeySets {
    * and then raises it. With {@code NX}, a retry between those steps would find the key and lose
    * the value.
    */
-  private Result<Boolean> createOrRevive(
+  private Result<Created> createOrRevive(
       Client client, RedisKey key, RedisKeyRequest.Create create, CounterRaise raise) {
-    Result<Boolean> created = creation.createNamespace(client, key, create.last() + 1, true);
+    Result<Created> created = creation.createNamespace(client, key, create.last() + 1, true);
     if (create.ifAbsent() || !created.failedWith(Problem.Code.RULE_FROZEN)) {
       return created;
     }
-    Result<Boolean> revived =
+    Result<Created> revived =
         creation.createAtSeed(
             client,
             key,

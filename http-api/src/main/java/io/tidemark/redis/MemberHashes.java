@@ -9,7 +9,7 @@ import io.tidemark.node.NodeServices;
 import io.tidemark.node.service.IdIssuing.BlockingRunner;
 import io.tidemark.node.service.IssueRequest;
 import io.tidemark.node.service.request.RequestContext;
-import io.tidemark.redis.Counters.Client;
+import io.tidemark.redis.Keyspace.Client;
 import java.util.List;
 import java.util.Optional;
 

@@ -39,12 +39,11 @@ final class PlainRule {
   }
 
   /** Returns the rule for a hash that a command creates. */
-  static NamespaceRule ofHash(String description) {
+  static NamespaceRule ofHash() {
     return NamespaceRule.of(
-            SequenceRule.DEFAULT
-                .withMode(NEW_KEY_MODE)
-                .withNumbering(new Numbering(0, false, SeriesCounter.UNPRINTED)))
-        .withDescription(description);
+        SequenceRule.DEFAULT
+            .withMode(NEW_KEY_MODE)
+            .withNumbering(new Numbering(0, false, SeriesCounter.UNPRINTED)));
   }
 
   static boolean isHash(CounterStatus counter) {

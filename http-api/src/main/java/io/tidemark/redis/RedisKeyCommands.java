@@ -157,7 +157,7 @@ final class RedisKeyCommands {
     private final RedisKeyRequest.Action first;
     private final NamespaceName name;
     private final CommandLog.Entry entry;
-    private final Counters.Login login;
+    private final Keyspace.Login login;
     private final RequestContext context;
 
     private @Nullable Problem problem;

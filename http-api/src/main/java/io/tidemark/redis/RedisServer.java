@@ -210,8 +210,8 @@ public final class RedisServer {
                   new Session(
                       content.node().admission(),
                       forwarder == null
-                          ? new MemberCounters(content.node())
-                          : new ForwardedCounters(forwarder, channel),
+                          ? new MemberKeyspace(content.node())
+                          : new ForwardedKeyspace(new VoterApi(forwarder, channel)),
                       requestIds.series(),
                       content.proxies().client(channel.remoteAddress()),
                       lastConnection.incrementAndGet()),

@@ -19,7 +19,7 @@ final class Session {
   private static final long NEVER = Long.MIN_VALUE;
 
   private final Admission admission;
-  private final Counters counters;
+  private final Keyspace keyspace;
   private final InetAddress from;
   private final RequestIds.Series requestIds;
   private final long id;
@@ -42,11 +42,11 @@ final class Session {
    */
   Session(
       Admission admission,
-      Counters counters,
+      Keyspace keyspace,
       RequestIds.Series requestIds,
       InetAddress from,
       long id) {
-    this.counters = counters;
+    this.keyspace = keyspace;
     this.admission = admission;
     this.requestIds = requestIds;
     this.from = from;
@@ -90,8 +90,8 @@ final class Session {
     otherDatabase = other;
   }
 
-  Counters.Login login() {
-    return new Counters.Login(credential, counters, requester);
+  Keyspace.Login login() {
+    return new Keyspace.Login(credential, keyspace, requester);
   }
 
   /** Records that the connection has closed. */

@@ -22,7 +22,7 @@ final class CommandLogTest {
     try (ObservedNode node = new ObservedNode();
         TestConnection connection =
             new TestConnection(
-                node, () -> 0, new MemberCounters(node), () -> nanos.addAndGet(step.get()))) {
+                node, () -> 0, new MemberKeyspace(node), () -> nanos.addAndGet(step.get()))) {
       connection.expect(command + " => :1");
       connection.expect(command + " => :2");
       step.set(0);

@@ -79,7 +79,7 @@ final class ConnectionHandlerTest {
     return new ConnectionHandler(
         new Session(
             node.admission(),
-            new MemberCounters(node),
+            new MemberKeyspace(node),
             new RequestIds(RandomGenerator.of("L64X128MixRandom")).series(),
             InetAddress.getLoopbackAddress(),
             5),

@@ -178,7 +178,7 @@ final class HashCommandsTest {
 
   @Test
   void aTransactionIncrementsAllFieldsOrNone() {
-    SequenceRule hash = Objects.requireNonNull(PlainRule.ofHash("").sequence());
+    SequenceRule hash = Objects.requireNonNull(PlainRule.ofHash().sequence());
     node.put(
         "h",
         NamespaceRule.of(

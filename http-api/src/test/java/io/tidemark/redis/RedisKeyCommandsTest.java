@@ -289,15 +289,15 @@ final class RedisKeyCommandsTest {
   void setFailsIfAnIncrementTakesItsValueBeforeTheRaise() {
     redis.expect("INCRBY k 10 => :10");
     NamespaceName name = new NamespaceName("k");
-    Counters counters = new MemberCounters(node);
+    Keyspace keyspace = new MemberKeyspace(node);
     var client =
-        new Counters.Client(
+        new Keyspace.Client(
             RequestContext.ofNode(),
-            new Counters.Login(
+            new Keyspace.Login(
                 new Credential(null, Credential.UNKNOWN_ADDRESS),
-                counters,
+                keyspace,
                 new Requester(Requester.Work.CHANGE, () -> false)));
-    var before = counters.get(client, name, Consistency.LINEARIZABLE).orThrow();
+    var before = keyspace.get(client, name, Consistency.LINEARIZABLE).orThrow();
     redis.expect("INCR k => :11");
 
     assertFalse(

@@ -38,15 +38,15 @@ final class TestConnection implements AutoCloseable {
 
   /** Creates a connection whose event loop measures large increments with this clock. */
   TestConnection(ObservedNode node, Ticker ticker) {
-    this(node, ticker, new MemberCounters(node));
+    this(node, ticker, new MemberKeyspace(node));
   }
 
-  TestConnection(ObservedNode node, Ticker ticker, Counters counters) {
-    this(node, ticker, counters, System::nanoTime);
+  TestConnection(ObservedNode node, Ticker ticker, Keyspace keyspace) {
+    this(node, ticker, keyspace, System::nanoTime);
   }
 
   /** Creates a connection that times its commands with {@code logTicker}. */
-  TestConnection(ObservedNode node, Ticker ticker, Counters counters, Ticker logTicker) {
+  TestConnection(ObservedNode node, Ticker ticker, Keyspace keyspace, Ticker logTicker) {
     load = new LoadControl(NodeLimits.DEFAULT, ticker);
     waiting = new WaitingRequests(load, 8 + 2 * Turns.ON_CPU, 0, 0);
     CommandLog journal = new CommandLog(new SimpleMeterRegistry(), logTicker, () -> 1);
@@ -56,7 +56,7 @@ final class TestConnection implements AutoCloseable {
             new ConnectionHandler(
                 new Session(
                     node.admission(),
-                    counters,
+                    keyspace,
                     new RequestIds(RandomGenerator.of("L64X128MixRandom")).series(),
                     InetAddress.getLoopbackAddress(),
                     1),

@@ -17,8 +17,8 @@ import io.tidemark.node.namespace.Safeguard;
 import io.tidemark.node.namespace.mark.MarkService;
 import io.tidemark.node.service.request.ProblemException;
 import io.tidemark.node.service.request.Result;
-import io.tidemark.redis.Counters.Client;
-import io.tidemark.redis.Counters.Login;
+import io.tidemark.redis.Keyspace.Client;
+import io.tidemark.redis.Keyspace.Login;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
@@ -26,13 +26,13 @@ import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The counters of a member, which has the replicated state.
+ * The keyspace of a member, which has the replicated state.
  *
  * @param current whether that state has been confirmed since the command began
  */
-record MemberCounters(NodeServices node, boolean current) implements Counters {
+record MemberKeyspace(NodeServices node, boolean current) implements Keyspace {
 
-  MemberCounters(NodeServices node) {
+  MemberKeyspace(NodeServices node) {
     this(node, false);
   }
 
@@ -52,7 +52,7 @@ record MemberCounters(NodeServices node, boolean current) implements Counters {
     Login login =
         new Login(
             client.login().credential(),
-            new MemberCounters(node, true),
+            new MemberKeyspace(node, true),
             client.login().requester());
     Client reader = new Client(client.context(), login);
     return keys.stream().map(key -> read.apply(reader, key)).toList();
@@ -102,15 +102,15 @@ record MemberCounters(NodeServices node, boolean current) implements Counters {
   }
 
   @Override
-  public Result<Boolean> create(Client client, RedisKey key, long start) {
-    NamespaceRule rule = PlainRule.startingAt(start, key.description());
+  public Result<Created> create(Client client, NamespaceName name, NamespaceRule rule) {
     var options = new Options(false, false, EnumSet.complementOf(EnumSet.of(Safeguard.START)));
-    return Result.attempt(() ->
-        node.serving()
-            .namespaces()
-            .put(client.context(), key.name(), rule, new Precondition.Absent(), false, options)
-            .namespace()
-            .isFrozen());
+    return Result.attempt(() -> {
+      var put =
+          node.serving()
+              .namespaces()
+              .put(client.context(), name, rule, new Precondition.Absent(), false, options);
+      return new Created(put.namespace().isFrozen());
+    });
   }
 
   @Override

@@ -21,17 +21,18 @@ import java.util.function.Supplier;
 
 /**
  * Reads, creates and raises the namespaces behind Redis keys, for a caller that is already
- * authorized. Thread-safe; the methods block.
+ * authorized. A member calls its own services, and an issuer the HTTP routes in front of a voter's.
+ * Thread-safe; the methods block.
  */
-interface Counters {
+interface Keyspace {
 
-  /** A connection's credential at the time of a command, and the counters as it reaches them. */
-  record Login(Credential credential, Counters counters, Requester requester) {
+  /** A connection's credential at the time of a command, and the keyspace as it reaches it. */
+  record Login(Credential credential, Keyspace keyspace, Requester requester) {
 
     /** Returns the login for the steps that follow a change, which must not be dropped. */
     Login afterChange() {
       return new Login(
-          credential, counters, new Requester(Requester.Work.REST_OF_CHANGE, requester.hasLeft()));
+          credential, keyspace, new Requester(Requester.Work.REST_OF_CHANGE, requester.hasLeft()));
     }
   }
 
@@ -50,7 +51,7 @@ interface Counters {
         Consistency consistency,
         Function<CounterStatus, Result<T>> ifPresent,
         Supplier<Result<T>> ifMissing) {
-      return switch (login.counters().get(this, key.name(), consistency)) {
+      return switch (login.keyspace().get(this, key.name(), consistency)) {
         case Result.Success<CounterStatus>(CounterStatus counter) -> ifPresent.apply(counter);
         case Result.Failure<CounterStatus>(Problem problem) ->
             problem.code() == Problem.Code.NAMESPACE_NOT_FOUND
@@ -59,6 +60,13 @@ interface Counters {
       };
     }
   }
+
+  /**
+   * A namespace that {@link #create} has created or revived.
+   *
+   * @param frozen whether it is so from the start, because it had issued before its deletion
+   */
+  record Created(boolean frozen) {}
 
   /** Returns what is known of a key here. It alone never blocks. */
   RedisKeyService.Known peek(TenantId tenant, RedisKey key);
@@ -84,12 +92,10 @@ interface Counters {
   Result<DeletedCounter> getDeleted(Client client, NamespaceName name);
 
   /**
-   * Creates a sequence with the rule {@link PlainRule#startingAt}, and the limits that a deleted
-   * one had. Fails with {@code PRECONDITION_FAILED} if the namespace exists.
-   *
-   * @return whether it is frozen from the start, as it is if it had issued before its deletion
+   * Creates a plain sequence, with the limits that a deleted one had. Fails with {@code
+   * PRECONDITION_FAILED} if the namespace exists.
    */
-  Result<Boolean> create(Client client, RedisKey key, long start);
+  Result<Created> create(Client client, NamespaceName name, NamespaceRule rule);
 
   /**
    * Raises a plain sequence. Fails with {@code MARK_NOT_RAISED} unless its mark is below {@code
