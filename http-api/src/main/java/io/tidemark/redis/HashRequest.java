@@ -3,6 +3,7 @@ package io.tidemark.redis;
 import io.tidemark.core.series.SeriesCommand;
 import io.tidemark.layout.DecimalText;
 import io.tidemark.node.register.line.LineService;
+import io.tidemark.redis.keyspace.RedisKey;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;

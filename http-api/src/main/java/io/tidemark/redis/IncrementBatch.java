@@ -4,6 +4,7 @@ import io.tidemark.core.value.NamespaceName;
 import io.tidemark.node.service.IdText;
 import io.tidemark.node.service.request.Problem;
 import io.tidemark.node.service.request.Result;
+import io.tidemark.redis.keyspace.RedisKey;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -10,6 +10,8 @@ import io.tidemark.node.service.request.Problem;
 import io.tidemark.node.service.request.RequestProgress.Wait;
 import io.tidemark.node.service.request.Result;
 import io.tidemark.node.service.request.RunningRequest;
+import io.tidemark.redis.keyspace.KeyAccess;
+import io.tidemark.redis.keyspace.KeyIncrements;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;

@@ -3,6 +3,7 @@ package io.tidemark.redis;
 import io.tidemark.core.series.SeriesCommand;
 import io.tidemark.node.service.IssueRequest;
 import io.tidemark.redis.RedisKeyRequest.Create;
+import io.tidemark.redis.keyspace.SetRequest;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -124,7 +125,7 @@ final class QueuedCommands {
       throw new RefusedCommandException(
           "ERR in a transaction, SET must be the first command on its key" + WITHOUT);
     }
-    if (next.count() > 0 && first.action() instanceof Create create && !create.ifAbsent()) {
+    if (next.count() > 0 && first.action() instanceof Create(SetRequest set) && !set.ifAbsent()) {
       throw new RefusedCommandException(
           "ERR SET without NX can't be atomic with an increment; add NX, or send SET first and"
               + " check its response");

@@ -14,6 +14,14 @@ import io.tidemark.redis.RedisKeyRequest.Create;
 import io.tidemark.redis.RedisKeyRequest.Expire;
 import io.tidemark.redis.RedisKeyRequest.Increment;
 import io.tidemark.redis.RedisKeyRequest.Read;
+import io.tidemark.redis.keyspace.KeyAccess;
+import io.tidemark.redis.keyspace.KeyIncrements;
+import io.tidemark.redis.keyspace.KeyReads;
+import io.tidemark.redis.keyspace.KeySets;
+import io.tidemark.redis.keyspace.Keyspace;
+import io.tidemark.redis.keyspace.PlainRule;
+import io.tidemark.redis.keyspace.SetAdvice;
+import io.tidemark.redis.keyspace.SetRequest;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
@@ -52,7 +60,8 @@ final class RedisKeyCommands {
   private static final int READS_TOGETHER_MAX = 1_024;
 
   /** Like the first {@code SET} of a dated key, it accepts a key that continues above 0. */
-  private static final Create AT_ZERO = new Create(0, /* ifAbsent= */ true, /* expiring= */ true);
+  private static final SetRequest AT_ZERO =
+      new SetRequest(0, /* ifAbsent= */ true, /* expiring= */ true);
 
   private final KeyAccess access;
   private final KeyReads reads;
@@ -213,16 +222,16 @@ final class RedisKeyCommands {
     }
 
     CompletionStage<Void> create() {
-      if (problem != null || !(first instanceof Create create)) {
+      if (problem != null || !(first instanceof Create(SetRequest set))) {
         return done();
       }
       return step(
-          sets.set(login, entry.requestId(), requests.getFirst().key(), create),
+          sets.set(login, entry.requestId(), requests.getFirst().key(), set),
           result -> {
             observe(result.stored());
             created = result.succeeded();
             if (created) {
-              value = OptionalLong.of(create.last());
+              value = OptionalLong.of(set.last());
             }
             return done();
           });
@@ -358,7 +367,7 @@ final class RedisKeyCommands {
           value = OptionalLong.of(counter);
           out.number(counter);
         }
-        case Create create -> writeCreated(request.verb(), create, out);
+        case Create(SetRequest set) -> writeCreated(request.verb(), set, out);
         case Expire(boolean applies) -> out.number(exists && applies ? 1 : 0);
         case Read.VALUE -> value.ifPresentOrElse(n -> out.text(Long.toString(n)), out::nil);
         case Read.EXISTENCE -> out.number(exists ? 1 : 0);
@@ -374,18 +383,17 @@ final class RedisKeyCommands {
       return stored != null && PlainRule.isHash(stored) ? "hash" : "string";
     }
 
-    private void writeCreated(Verb verb, Create create, RespWriter out) {
+    private void writeCreated(Verb verb, SetRequest set, RespWriter out) {
       if (verb == Verb.SETNX) {
         out.number(created ? 1 : 0);
       } else if (created) {
         out.simpleString("OK");
-      } else if (create.ifAbsent()) {
+      } else if (set.ifAbsent()) {
         out.nil();
-      } else if (verb == Verb.MSET
-          && PlainRule.isAt(Objects.requireNonNull(stored), create.last())) {
+      } else if (verb == Verb.MSET && PlainRule.isAt(Objects.requireNonNull(stored), set.last())) {
         out.simpleString("OK"); // An earlier attempt may have raised it, and failed at another key.
       } else {
-        out.error(SetAdvice.existing(Objects.requireNonNull(stored), create.last()));
+        out.error(SetAdvice.existing(Objects.requireNonNull(stored), set.last()));
       }
     }
   }

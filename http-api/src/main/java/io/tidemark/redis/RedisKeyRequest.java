@@ -4,6 +4,8 @@ import io.tidemark.core.namespace.SequenceRule;
 import io.tidemark.core.value.NamespaceName;
 import io.tidemark.layout.DecimalText;
 import io.tidemark.node.service.IssueRequest;
+import io.tidemark.redis.keyspace.RedisKey;
+import io.tidemark.redis.keyspace.SetRequest;
 import java.util.HashSet;
 import java.util.Locale;
 import java.util.OptionalLong;
@@ -33,13 +35,8 @@ record RedisKeyRequest(Verb verb, RedisKey key, Action action) {
    */
   record Increment(int count) implements Action {}
 
-  /**
-   * Creates or raises the key, so that its next number is {@code last + 1}.
-   *
-   * @param ifAbsent whether an existing key is left as it is
-   * @param expiring whether the command has an expiry time
-   */
-  record Create(long last, boolean ifAbsent, boolean expiring) implements Action {}
+  /** Creates or raises the key. */
+  record Create(SetRequest set) implements Action {}
 
   /**
    * Sets or removes an expiry time, which has no effect.
@@ -68,10 +65,10 @@ record RedisKeyRequest(Verb verb, RedisKey key, Action action) {
           case TYPE -> Read.TYPE;
           case TTL, PTTL, EXPIRETIME, PEXPIRETIME -> Read.TIME_TO_LIVE;
           case SET, MSET -> set(command);
-          case SETNX -> new Create(last(command.text(2)), true, false);
+          case SETNX -> new Create(new SetRequest(last(command.text(2)), true, false));
           case SETEX, PSETEX -> {
             requirePositiveTime(verb, verb.name(), command.text(2));
-            yield new Create(last(command.text(3)), false, true);
+            yield new Create(new SetRequest(last(command.text(3)), false, true));
           }
           case EXPIRE, PEXPIRE, EXPIREAT, PEXPIREAT -> expire(verb, command);
           case PERSIST -> new Expire(false);
@@ -138,7 +135,7 @@ record RedisKeyRequest(Verb verb, RedisKey key, Action action) {
             "ERR syntax error: SET takes NX, and one of EX, PX, EXAT, PXAT and KEEPTTL");
       }
     }
-    return new Create(last(command.text(2)), ifAbsent, expiring);
+    return new Create(new SetRequest(last(command.text(2)), ifAbsent, expiring));
   }
 
   static long last(String text) throws RefusedCommandException {

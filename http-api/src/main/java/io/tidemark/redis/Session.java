@@ -7,6 +7,7 @@ import io.tidemark.node.service.request.Credential;
 import io.tidemark.node.service.request.Problem;
 import io.tidemark.node.service.request.RequestContext;
 import io.tidemark.node.service.request.Requester;
+import io.tidemark.redis.keyspace.Keyspace;
 import java.net.InetAddress;
 import org.jspecify.annotations.Nullable;
 

@@ -7,6 +7,7 @@ import io.tidemark.core.value.NamespaceName;
 import io.tidemark.http.ObservedNode;
 import io.tidemark.http.api.cluster.LoggedRequest;
 import io.tidemark.http.edge.RecentRequests;
+import io.tidemark.redis.keyspace.MemberKeyspace;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.params.ParameterizedTest;

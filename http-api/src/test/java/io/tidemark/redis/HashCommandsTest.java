@@ -17,6 +17,7 @@ import io.tidemark.core.value.TenantId;
 import io.tidemark.http.ObservedNode;
 import io.tidemark.node.service.IssueRequest;
 import io.tidemark.node.service.request.RequestContext;
+import io.tidemark.redis.keyspace.PlainRule;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;

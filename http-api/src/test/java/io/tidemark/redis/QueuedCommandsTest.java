@@ -13,6 +13,7 @@ import io.tidemark.core.namespace.SequenceRule.RangeSize;
 import io.tidemark.core.value.TenantId;
 import io.tidemark.http.ObservedNode;
 import io.tidemark.node.service.request.Problem;
+import io.tidemark.redis.keyspace.PlainRule;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;

@@ -1,4 +1,4 @@
-package io.tidemark.redis;
+package io.tidemark.redis.keyspace;
 
 import io.tidemark.access.Permission;
 import io.tidemark.access.Principal;
@@ -14,7 +14,7 @@ import io.tidemark.node.service.request.Caller;
 import io.tidemark.node.service.request.Problem;
 import io.tidemark.node.service.request.ProblemException;
 import io.tidemark.node.service.request.Result;
-import io.tidemark.redis.Keyspace.Client;
+import io.tidemark.redis.keyspace.Keyspace.Client;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;

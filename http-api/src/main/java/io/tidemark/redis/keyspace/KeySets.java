@@ -1,4 +1,4 @@
-package io.tidemark.redis;
+package io.tidemark.redis.keyspace;
 
 import io.tidemark.core.value.NamespaceName;
 import io.tidemark.http.api.namespace.CounterStatus;
@@ -7,10 +7,10 @@ import io.tidemark.node.namespace.Consistency;
 import io.tidemark.node.service.Admission;
 import io.tidemark.node.service.request.Problem;
 import io.tidemark.node.service.request.Result;
-import io.tidemark.redis.KeyHomes.Found;
-import io.tidemark.redis.Keyspace.Client;
-import io.tidemark.redis.Keyspace.Created;
-import io.tidemark.redis.Keyspace.Login;
+import io.tidemark.redis.keyspace.KeyHomes.Found;
+import io.tidemark.redis.keyspace.Keyspace.Client;
+import io.tidemark.redis.keyspace.Keyspace.Created;
+import io.tidemark.redis.keyspace.Keyspace.Login;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletionStage;
@@ -19,7 +19,7 @@ import java.util.function.Function;
 /**
  * Runs {@code SET}: creates or raises a key, so that its next number follows a value. Thread-safe.
  */
-final class KeySets {
+public final class KeySets {
 
   private final KeyAccess access;
   private final Admission admission;
@@ -31,44 +31,45 @@ final class KeySets {
    * @param succeeded whether it created the key or, without {@code NX}, raised it or found it at
    *     that value
    */
-  record SetResult(boolean succeeded, CounterStatus stored) {}
+  public record SetResult(boolean succeeded, CounterStatus stored) {}
 
-  KeySets(KeyAccess access) {
+  public KeySets(KeyAccess access) {
     this.access = access;
     this.admission = access.node().admission();
     this.creation = new KeyCreation(admission);
   }
 
-  CompletionStage<Result<SetResult>> set(
-      Login login, String requestId, RedisKey key, RedisKeyRequest.Create create) {
+  public CompletionStage<Result<SetResult>> set(
+      Login login, String requestId, RedisKey key, SetRequest request) {
     return access.run(
-        login, requestId, KeyAccess.TO_ISSUE, key, client -> set(client, key, create));
+        login, requestId, KeyAccess.TO_ISSUE, key, client -> set(client, key, request));
   }
 
-  private Result<SetResult> set(Client client, RedisKey key, RedisKeyRequest.Create create) {
+  private Result<SetResult> set(Client client, RedisKey key, SetRequest request) {
     Found found =
         access
             .homes()
-            .findOrCreate(client, key, KeyAccess.TO_ISSUE, PlainRule.startingAt(create.last() + 1));
+            .findOrCreate(
+                client, key, KeyAccess.TO_ISSUE, PlainRule.startingAt(request.last() + 1));
     CounterStatus created = found.created();
     if (created == null) {
-      return setStored(client, found.key(), create);
+      return setStored(client, found.key(), request);
     }
-    return needsRaise(created, create)
-        ? new CounterRaise(admission, client, found.key().name(), create.last()).from(created)
-        : setResult(false, created, create);
+    return needsRaise(created, request)
+        ? new CounterRaise(admission, client, found.key().name(), request.last()).from(created)
+        : setResult(false, created, request);
   }
 
-  private Result<SetResult> setStored(Client client, RedisKey key, RedisKeyRequest.Create create) {
+  private Result<SetResult> setStored(Client client, RedisKey key, SetRequest request) {
     NamespaceName name = key.name();
-    CounterRaise raise = new CounterRaise(admission, client, name, create.last());
-    Optional<SetResult> raised = create.ifAbsent() ? Optional.empty() : raise.ifBelow();
+    CounterRaise raise = new CounterRaise(admission, client, name, request.last());
+    Optional<SetResult> raised = request.ifAbsent() ? Optional.empty() : raise.ifBelow();
     if (raised.isPresent()) {
       return Result.of(raised.get());
     }
     Function<CounterStatus, Result<SetResult>> ifPresent =
         counter ->
-            create.ifAbsent() ? Result.of(new SetResult(false, counter)) : raise.from(counter);
+            request.ifAbsent() ? Result.of(new SetResult(false, counter)) : raise.from(counter);
     Function<Function<CounterStatus, Result<SetResult>>, Result<SetResult>> readBack =
         then ->
             client.withNamespace(
@@ -79,18 +80,18 @@ final class KeySets {
         ifPresent,
         () -> {
           OptionalLong seed =
-              create.ifAbsent() ? seedAbove(client, name, create.last()) : OptionalLong.empty();
+              request.ifAbsent() ? seedAbove(client, name, request.last()) : OptionalLong.empty();
           Result<Created> created =
               seed.isPresent()
                   ? creation.createNamespace(client, key, seed.getAsLong(), false)
-                  : createOrRevive(client, key, create, raise);
+                  : createOrRevive(client, key, request, raise);
           return switch (created) {
             case Result.Success<Created> _ when seed.isPresent() -> readBack.apply(ifPresent);
             case Result.Success<Created>(Created(boolean frozen)) ->
                 readBack.apply(counter ->
-                    needsRaise(counter, create)
+                    needsRaise(counter, request)
                         ? raise.from(counter)
-                        : setResult(frozen, counter, create));
+                        : setResult(frozen, counter, request));
             case Result.Failure<Created>(Problem problem) ->
                 KeyCreation.isConcurrentCreate(problem)
                     ? readBack.apply(ifPresent)
@@ -113,10 +114,10 @@ final class KeySets {
   }
 
   /** Returns whether a revived key is below the value, or another {@code SET} raised it there. */
-  private static boolean needsRaise(CounterStatus counter, RedisKeyRequest.Create create) {
-    return !create.ifAbsent()
-        && (PlainRule.mark(counter) <= create.last()
-            || (PlainRule.isAt(counter, create.last())
+  private static boolean needsRaise(CounterStatus counter, SetRequest request) {
+    return !request.ifAbsent()
+        && (PlainRule.mark(counter) <= request.last()
+            || (PlainRule.isAt(counter, request.last())
                 && Boolean.TRUE.equals(counter.raisedBySet())));
   }
 
@@ -126,9 +127,9 @@ final class KeySets {
    * the value.
    */
   private Result<Created> createOrRevive(
-      Client client, RedisKey key, RedisKeyRequest.Create create, CounterRaise raise) {
-    Result<Created> created = creation.createNamespace(client, key, create.last() + 1, true);
-    if (create.ifAbsent() || !created.failedWith(Problem.Code.RULE_FROZEN)) {
+      Client client, RedisKey key, SetRequest request, CounterRaise raise) {
+    Result<Created> created = creation.createNamespace(client, key, request.last() + 1, true);
+    if (request.ifAbsent() || !created.failedWith(Problem.Code.RULE_FROZEN)) {
       return created;
     }
     Result<Created> revived =
@@ -136,7 +137,7 @@ final class KeySets {
             client,
             key,
             deleted -> {
-              if (deleted.highWaterMark() <= create.last()) {
+              if (deleted.highWaterMark() <= request.last()) {
                 raise.requireRoom();
               }
             });
@@ -152,15 +153,15 @@ final class KeySets {
    * key that continues higher is reported as created only for the value 0.
    */
   private static Result<SetResult> setResult(
-      boolean createdFrozen, CounterStatus created, RedisKeyRequest.Create create) {
+      boolean createdFrozen, CounterStatus created, SetRequest request) {
     long mark = PlainRule.mark(created);
     boolean usedSince = !createdFrozen && created.frozen();
-    boolean higher = mark > create.last();
-    if (PlainRule.isAt(created, create.last())
-        || (higher && (usedSince || (create.expiring() && create.last() == 0)))) {
+    boolean higher = mark > request.last();
+    if (PlainRule.isAt(created, request.last())
+        || (higher && (usedSince || (request.expiring() && request.last() == 0)))) {
       return Result.of(new SetResult(true, created));
     }
-    if (higher && create.expiring() && create.ifAbsent()) {
+    if (higher && request.expiring() && request.ifAbsent()) {
       return Result.of(new SetResult(false, created));
     }
     return Result.failure(

@@ -1,4 +1,4 @@
-package io.tidemark.redis;
+package io.tidemark.redis.keyspace;
 
 import io.tidemark.core.series.SeriesCommand;
 import io.tidemark.core.value.NamespaceName;
@@ -10,7 +10,7 @@ import io.tidemark.http.api.register.SeriesList;
 import io.tidemark.http.api.register.SeriesPage;
 import io.tidemark.http.api.register.SeriesValues;
 import io.tidemark.node.service.request.RequestProgress.Wait;
-import io.tidemark.redis.Keyspace.Client;
+import io.tidemark.redis.keyspace.Keyspace.Client;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;

@@ -1,12 +1,12 @@
-package io.tidemark.redis;
+package io.tidemark.redis.keyspace;
 
 import io.tidemark.access.Permission;
 import io.tidemark.http.api.namespace.CounterStatus;
 import io.tidemark.node.namespace.Consistency;
 import io.tidemark.node.service.request.Problem;
 import io.tidemark.node.service.request.Result;
-import io.tidemark.redis.Keyspace.Client;
-import io.tidemark.redis.Keyspace.Login;
+import io.tidemark.redis.keyspace.Keyspace.Client;
+import io.tidemark.redis.keyspace.Keyspace.Login;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Reads the namespaces behind keys, of any kind. A missing one is always confirmed. Thread-safe.
  */
-record KeyReads(KeyAccess access) {
+public record KeyReads(KeyAccess access) {
 
   private static final Set<Permission> TO_READ = Set.of(Permission.READ);
 
@@ -27,7 +27,7 @@ record KeyReads(KeyAccess access) {
    *
    * @param permissions the caller needs all of them
    */
-  CompletionStage<Result<Optional<CounterStatus>>> find(
+  public CompletionStage<Result<Optional<CounterStatus>>> find(
       Login login,
       String requestId,
       Set<Permission> permissions,
@@ -38,7 +38,7 @@ record KeyReads(KeyAccess access) {
   }
 
   /** Reads several keys with one linearizable read, and returns the result for each. */
-  CompletionStage<List<Result<Optional<CounterStatus>>>> findAll(
+  public CompletionStage<List<Result<Optional<CounterStatus>>>> findAll(
       Login login, String requestId, List<RedisKey> keys) {
     return access
         .run(login, requestId, TO_READ, client -> Result.of(readEach(client, keys)))

@@ -1,4 +1,4 @@
-package io.tidemark.redis;
+package io.tidemark.redis.keyspace;
 
 import io.tidemark.core.namespace.KeySpelling;
 import io.tidemark.core.namespace.NamespaceRule;
@@ -20,7 +20,7 @@ import java.util.List;
  *       caller can't use over HTTP.
  * </ol>
  */
-final class RedisKey {
+public final class RedisKey {
 
   private static final String ELLIPSIS = "...";
 
@@ -28,7 +28,7 @@ final class RedisKey {
   private final boolean hashed;
   private final NamespaceName name;
 
-  RedisKey(byte[] bytes) {
+  public RedisKey(byte[] bytes) {
     this.text = new String(bytes, StandardCharsets.ISO_8859_1);
     String folded = KeySpelling.fold(text);
     this.hashed = !NamespaceName.isValid(folded);
@@ -42,7 +42,7 @@ final class RedisKey {
   }
 
   /** Returns the name that all its spellings have, or that of its {@linkplain #at home}. */
-  NamespaceName name() {
+  public NamespaceName name() {
     return name;
   }
 
@@ -64,7 +64,7 @@ final class RedisKey {
   }
 
   /** Returns a short text that no other key has. */
-  String identity() {
+  public String identity() {
     return hashed ? "#" + name : text;
   }
 

@@ -1,4 +1,4 @@
-package io.tidemark.redis;
+package io.tidemark.redis.keyspace;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
@@ -21,7 +21,7 @@ import io.tidemark.http.json.ApiNames;
 import io.tidemark.http.problem.HttpProblems;
 import io.tidemark.node.service.request.Problem;
 import io.tidemark.node.service.request.ProblemException;
-import io.tidemark.redis.Keyspace.Client;
+import io.tidemark.redis.keyspace.Keyspace.Client;
 import java.io.ByteArrayOutputStream;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -33,7 +33,7 @@ import java.util.regex.Pattern;
  * A voter's HTTP API as one connection of an issuer reaches it, with that client's credential and
  * address. Thread-safe; the methods block, and throw the voter's {@link ProblemException}.
  */
-record VoterApi(Forwarder forwarder, Channel connection) {
+public record VoterApi(Forwarder forwarder, Channel connection) {
 
   /** Longer than all of the forwarder's attempts. */
   private static final long WAIT_SECONDS_MAX = 20;

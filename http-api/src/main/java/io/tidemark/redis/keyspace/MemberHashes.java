@@ -1,4 +1,4 @@
-package io.tidemark.redis;
+package io.tidemark.redis.keyspace;
 
 import io.tidemark.access.Permission;
 import io.tidemark.core.series.SeriesCommand;
@@ -9,7 +9,7 @@ import io.tidemark.node.NodeServices;
 import io.tidemark.node.service.IdIssuing.BlockingRunner;
 import io.tidemark.node.service.IssueRequest;
 import io.tidemark.node.service.request.RequestContext;
-import io.tidemark.redis.Keyspace.Client;
+import io.tidemark.redis.keyspace.Keyspace.Client;
 import java.util.List;
 import java.util.Optional;
 

@@ -1,11 +1,11 @@
-package io.tidemark.redis;
+package io.tidemark.redis.keyspace;
 
 import io.tidemark.core.series.SeriesCommand;
 import io.tidemark.core.value.NamespaceName;
 import io.tidemark.http.api.register.SeriesPage;
 import io.tidemark.http.api.register.SeriesValues;
 import io.tidemark.node.service.request.ProblemException;
-import io.tidemark.redis.Keyspace.Client;
+import io.tidemark.redis.keyspace.Keyspace.Client;
 import java.util.List;
 import java.util.Optional;
 
@@ -13,7 +13,7 @@ import java.util.Optional;
  * The fields of hashes, for a caller that is already authorized. Thread-safe; the methods block,
  * and throw a {@link ProblemException}.
  */
-interface Hashes {
+public interface Hashes {
 
   /** Takes this many numbers of each field, all or none, and returns them in order. */
   List<String> take(Client client, NamespaceName hash, List<String> fields, int countEach);

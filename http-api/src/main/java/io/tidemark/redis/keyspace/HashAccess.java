@@ -1,4 +1,4 @@
-package io.tidemark.redis;
+package io.tidemark.redis.keyspace;
 
 import io.tidemark.access.Permission;
 import io.tidemark.core.namespace.SequenceRule;
@@ -16,9 +16,9 @@ import io.tidemark.node.service.request.ProblemException;
 import io.tidemark.node.service.request.RequestContext;
 import io.tidemark.node.service.request.Result;
 import io.tidemark.node.service.request.RunningRequest;
-import io.tidemark.redis.KeyHomes.Found;
-import io.tidemark.redis.Keyspace.Client;
-import io.tidemark.redis.Keyspace.Login;
+import io.tidemark.redis.keyspace.KeyHomes.Found;
+import io.tidemark.redis.keyspace.Keyspace.Client;
+import io.tidemark.redis.keyspace.Keyspace.Login;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
@@ -26,14 +26,14 @@ import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 
 /** Finds or creates the namespace behind a hash, and takes its numbers. Thread-safe. */
-record HashAccess(KeyAccess access) {
+public record HashAccess(KeyAccess access) {
 
   /**
    * Runs an action on a hash, on a thread and for a caller who has the permission.
    *
    * @param ifMissing the result if there is no such hash; null to create it
    */
-  <T> CompletionStage<Result<T>> run(
+  public <T> CompletionStage<Result<T>> run(
       Login login,
       String requestId,
       Permission permission,
@@ -103,7 +103,7 @@ record HashAccess(KeyAccess access) {
   }
 
   /** Returns a hash's namespace if its numbers can be taken without a thread, or else null. */
-  @Nullable NamespaceName known(Caller caller, Login login, RedisKey key) {
+  public @Nullable NamespaceName known(Caller caller, Login login, RedisKey key) {
     return caller.pending() == null
             && access.node().admission().isInForce(Permission.ISSUE)
             && caller.may(Permission.ISSUE, key.name())
@@ -118,7 +118,7 @@ record HashAccess(KeyAccess access) {
    *
    * @param home from {@link #known}
    */
-  CompletionStage<Result<List<String>>> take(
+  public CompletionStage<Result<List<String>>> take(
       RequestContext context,
       Login login,
       RedisKey key,
@@ -149,7 +149,7 @@ record HashAccess(KeyAccess access) {
   }
 
   /** Returns a field's last number, and creates a missing field. Blocks. */
-  long incrementByZero(Client client, NamespaceName hash, String field) {
+  public long incrementByZero(Client client, NamespaceName hash, String field) {
     Hashes hashes = client.login().keyspace().hashes();
     Long last = hashes.read(client, hash, List.of(field)).series().getFirst().last();
     if (last == null) {

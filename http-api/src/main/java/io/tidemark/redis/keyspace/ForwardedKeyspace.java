@@ -1,4 +1,4 @@
-package io.tidemark.redis;
+package io.tidemark.redis.keyspace;
 
 import io.tidemark.core.line.GapRecord;
 import io.tidemark.core.namespace.NamespaceRule;
@@ -15,7 +15,7 @@ import io.tidemark.http.json.ApiNames;
 import io.tidemark.node.namespace.Consistency;
 import io.tidemark.node.namespace.RedisKeyService;
 import io.tidemark.node.service.request.Result;
-import io.tidemark.redis.Keyspace.Client;
+import io.tidemark.redis.keyspace.Keyspace.Client;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -24,7 +24,7 @@ import java.util.function.BiFunction;
 import java.util.stream.Gatherers;
 
 /** The keyspace of an issuer, which it reaches through a voter's HTTP API. */
-record ForwardedKeyspace(VoterApi voter) implements Keyspace {
+public record ForwardedKeyspace(VoterApi voter) implements Keyspace {
 
   /** Each needs a connection to a voter. */
   private static final int READS_AT_ONCE = 16;

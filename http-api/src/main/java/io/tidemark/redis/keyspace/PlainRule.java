@@ -1,4 +1,4 @@
-package io.tidemark.redis;
+package io.tidemark.redis.keyspace;
 
 import io.tidemark.core.namespace.NamespaceRule;
 import io.tidemark.core.namespace.Numbering;
@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * arithmetic on them, for example by treating the result of {@code INCRBY key 10} as the last of
  * ten.
  */
-final class PlainRule {
+public final class PlainRule {
 
   /** Like Redis, a key that a command creates is monotonic across the cluster. */
   private static final SequenceMode NEW_KEY_MODE = SequenceMode.MONOTONIC;
@@ -29,24 +29,24 @@ final class PlainRule {
   private PlainRule() {}
 
   /** Returns the rule for a key that a command creates. */
-  static NamespaceRule startingAt(long start) {
+  public static NamespaceRule startingAt(long start) {
     return NamespaceRule.of(SequenceRule.DEFAULT.withMode(NEW_KEY_MODE).withStart(start));
   }
 
   /** Like {@link #startingAt(long)}, with a description. */
-  static NamespaceRule startingAt(long start, String description) {
+  public static NamespaceRule startingAt(long start, String description) {
     return startingAt(start).withDescription(description);
   }
 
   /** Returns the rule for a hash that a command creates. */
-  static NamespaceRule ofHash() {
+  public static NamespaceRule ofHash() {
     return NamespaceRule.of(
         SequenceRule.DEFAULT
             .withMode(NEW_KEY_MODE)
             .withNumbering(new Numbering(0, false, SeriesCounter.UNPRINTED)));
   }
 
-  static boolean isHash(CounterStatus counter) {
+  public static boolean isHash(CounterStatus counter) {
     return Boolean.TRUE.equals(counter.unprinted());
   }
 
@@ -94,7 +94,7 @@ final class PlainRule {
    * number, returns the value that {@code SET} created the key with, because clients read it back.
    * Empty if the sequence starts at 0 and has issued nothing.
    */
-  static Result<OptionalLong> last(CounterStatus counter) {
+  public static Result<OptionalLong> last(CounterStatus counter) {
     Problem unfit = unfit(counter);
     if (unfit != null) {
       return Result.failure(unfit);
@@ -113,7 +113,7 @@ final class PlainRule {
   }
 
   /** Returns whether the next number to be issued is exactly {@code last + 1}. */
-  static boolean isAt(CounterStatus counter, long last) {
+  public static boolean isAt(CounterStatus counter, long last) {
     return unfit(counter) == null && mark(counter) == last + 1 && issuesFromMark(counter);
   }
 

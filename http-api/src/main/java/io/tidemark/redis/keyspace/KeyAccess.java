@@ -1,4 +1,4 @@
-package io.tidemark.redis;
+package io.tidemark.redis.keyspace;
 
 import io.tidemark.access.Permission;
 import io.tidemark.http.capacity.WaitingRequests;
@@ -14,8 +14,8 @@ import io.tidemark.node.service.request.RequestContext;
 import io.tidemark.node.service.request.Result;
 import io.tidemark.node.service.request.RunningRequest;
 import io.tidemark.node.service.request.Shares;
-import io.tidemark.redis.Keyspace.Client;
-import io.tidemark.redis.Keyspace.Login;
+import io.tidemark.redis.keyspace.Keyspace.Client;
+import io.tidemark.redis.keyspace.Keyspace.Login;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
@@ -28,17 +28,17 @@ import java.util.function.Function;
  * Permission#ISSUE}, reading a key {@link Permission#READ}, creating one {@link Permission#CREATE},
  * and raising or reviving one {@link Permission#MANAGE}.
  */
-record KeyAccess(NodeServices node, WaitingRequests waiting, KeyHomes homes) {
+public record KeyAccess(NodeServices node, WaitingRequests waiting, KeyHomes homes) {
 
   static final Set<Permission> TO_ISSUE = Set.of(Permission.ISSUE);
 
   /** A few entries' worth. More pipelined commands would only wait for the log. */
-  static final int WAITING_IDS_MAX = 2_048;
+  public static final int WAITING_IDS_MAX = 2_048;
 
   /** The most commands of one connection that run at once. */
   private static final int TOGETHER_MAX = 256;
 
-  KeyAccess(NodeServices node, WaitingRequests waiting) {
+  public KeyAccess(NodeServices node, WaitingRequests waiting) {
     this(node, waiting, new KeyHomes(node));
   }
 
@@ -46,7 +46,7 @@ record KeyAccess(NodeServices node, WaitingRequests waiting, KeyHomes homes) {
    * Returns how many commands a connection may run at once now, without crowding out others. The
    * rest stays unread.
    */
-  int togetherMax() {
+  public int togetherMax() {
     Shares ids = node.load().ids().shares();
     int spareIds = Math.min(ids.spare(), WAITING_IDS_MAX - ids.used());
     return Math.clamp(

@@ -1,4 +1,4 @@
-package io.tidemark.redis;
+package io.tidemark.redis.keyspace;
 
 import io.tidemark.core.namespace.SequenceRule;
 import io.tidemark.core.value.NamespaceKey;
@@ -11,12 +11,12 @@ import io.tidemark.node.service.request.Problem;
  * number that was used, while {@code start} and {@code raise} take the next one, so the commands
  * are printed in full.
  */
-final class SetAdvice {
+public final class SetAdvice {
 
   private SetAdvice() {}
 
   /** Returns the error for {@code SET key last} that {@link CounterRaise} did not confirm. */
-  static String existing(CounterStatus stored, long last) {
+  public static String existing(CounterStatus stored, long last) {
     String refusal =
         "ERR namespace %s exists, and SET can't give it that value, because numbers could repeat; "
             .formatted(stored.name());
@@ -46,7 +46,7 @@ final class SetAdvice {
   }
 
   /** Explains how to bring a deleted key back so that it issues nothing below {@code start}. */
-  static String undelete(NamespaceKey key, long start) {
+  public static String undelete(NamespaceKey key, long start) {
     String advice = "use another key, or bring it back with: " + command("undelete", key, "");
     return start == SequenceRule.DEFAULT.start()
         ? advice

@@ -1,4 +1,4 @@
-package io.tidemark.redis;
+package io.tidemark.redis.keyspace;
 
 import io.tidemark.access.Permission;
 import io.tidemark.core.value.NamespaceName;
@@ -8,8 +8,8 @@ import io.tidemark.node.service.Admission;
 import io.tidemark.node.service.request.Problem;
 import io.tidemark.node.service.request.ProblemException;
 import io.tidemark.node.service.request.Result;
-import io.tidemark.redis.KeySets.SetResult;
-import io.tidemark.redis.Keyspace.Client;
+import io.tidemark.redis.keyspace.KeySets.SetResult;
+import io.tidemark.redis.keyspace.Keyspace.Client;
 import java.util.List;
 import java.util.Optional;
 
@@ -22,12 +22,12 @@ import java.util.Optional;
  *       that increments with {@code GET} and {@code SET} takes the value as its own number.
  * </ol>
  */
-record CounterRaise(Admission admission, Client client, NamespaceName name, long last) {
+public record CounterRaise(Admission admission, Client client, NamespaceName name, long last) {
 
   /** In mode range, a reservation can move the mark between reading and raising it. */
   private static final int ATTEMPTS_MAX = 5;
 
-  Result<SetResult> from(CounterStatus counter) {
+  public Result<SetResult> from(CounterStatus counter) {
     return Result.attempt(() -> attempt(counter, 1));
   }
 

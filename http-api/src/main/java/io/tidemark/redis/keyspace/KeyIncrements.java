@@ -1,4 +1,4 @@
-package io.tidemark.redis;
+package io.tidemark.redis.keyspace;
 
 import io.tidemark.access.Permission;
 import io.tidemark.core.namespace.NamespaceRule;
@@ -18,11 +18,11 @@ import io.tidemark.node.service.request.Problem;
 import io.tidemark.node.service.request.RequestContext;
 import io.tidemark.node.service.request.RequestProgress.Wait;
 import io.tidemark.node.service.request.Result;
-import io.tidemark.redis.KeyHomes.Found;
-import io.tidemark.redis.KeyHomes.Home;
-import io.tidemark.redis.Keyspace.Client;
-import io.tidemark.redis.Keyspace.Created;
-import io.tidemark.redis.Keyspace.Login;
+import io.tidemark.redis.keyspace.KeyHomes.Found;
+import io.tidemark.redis.keyspace.KeyHomes.Home;
+import io.tidemark.redis.keyspace.Keyspace.Client;
+import io.tidemark.redis.keyspace.Keyspace.Created;
+import io.tidemark.redis.keyspace.Keyspace.Login;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
@@ -37,14 +37,14 @@ import org.jspecify.annotations.Nullable;
  *   <li>On a member, neither an ordinary key nor a new one needs a thread.
  * </ol>
  */
-final class KeyIncrements {
+public final class KeyIncrements {
 
   private final KeyAccess access;
   private final NodeServices node;
   private final KeyHomes homes;
   private final KeyCreation creation;
 
-  KeyIncrements(KeyAccess access) {
+  public KeyIncrements(KeyAccess access) {
     this.access = access;
     this.node = access.node();
     this.homes = access.homes();
@@ -57,7 +57,8 @@ final class KeyIncrements {
    * @param text receives the numbers; already begun
    * @return null if the caller must use {@link #issue} instead
    */
-  @Nullable Result<IdText> tryIssue(RequestContext context, RedisKey key, int count, IdText text) {
+  public @Nullable Result<IdText> tryIssue(
+      RequestContext context, RedisKey key, int count, IdText text) {
     Home home = homes.cached(context.caller(), key);
     if (home == null || !home.ranged()) {
       return null;
@@ -72,7 +73,7 @@ final class KeyIncrements {
    * @param context the credential's caller and the request id
    * @param costly whether it must take a turn if it needs a thread
    */
-  CompletionStage<Result<IssuedIds>> issue(
+  public CompletionStage<Result<IssuedIds>> issue(
       RequestContext context, Login login, RedisKey key, int count, boolean costly) {
     boolean known =
         context.caller().pending() == null && node.admission().isInForce(Permission.ISSUE);

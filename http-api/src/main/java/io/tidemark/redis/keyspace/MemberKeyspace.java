@@ -1,4 +1,4 @@
-package io.tidemark.redis;
+package io.tidemark.redis.keyspace;
 
 import io.tidemark.core.line.GapRecord;
 import io.tidemark.core.namespace.KeySpelling;
@@ -17,8 +17,8 @@ import io.tidemark.node.namespace.Safeguard;
 import io.tidemark.node.namespace.mark.MarkService;
 import io.tidemark.node.service.request.ProblemException;
 import io.tidemark.node.service.request.Result;
-import io.tidemark.redis.Keyspace.Client;
-import io.tidemark.redis.Keyspace.Login;
+import io.tidemark.redis.keyspace.Keyspace.Client;
+import io.tidemark.redis.keyspace.Keyspace.Login;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
@@ -30,9 +30,9 @@ import org.jspecify.annotations.Nullable;
  *
  * @param current whether that state has been confirmed since the command began
  */
-record MemberKeyspace(NodeServices node, boolean current) implements Keyspace {
+public record MemberKeyspace(NodeServices node, boolean current) implements Keyspace {
 
-  MemberKeyspace(NodeServices node) {
+  public MemberKeyspace(NodeServices node) {
     this(node, false);
   }
 

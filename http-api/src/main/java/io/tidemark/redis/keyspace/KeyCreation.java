@@ -1,4 +1,4 @@
-package io.tidemark.redis;
+package io.tidemark.redis.keyspace;
 
 import io.tidemark.access.Permission;
 import io.tidemark.core.namespace.NamespaceRule;
@@ -11,8 +11,8 @@ import io.tidemark.node.service.Admission;
 import io.tidemark.node.service.request.Problem;
 import io.tidemark.node.service.request.ProblemException;
 import io.tidemark.node.service.request.Result;
-import io.tidemark.redis.Keyspace.Client;
-import io.tidemark.redis.Keyspace.Created;
+import io.tidemark.redis.keyspace.Keyspace.Client;
+import io.tidemark.redis.keyspace.Keyspace.Created;
 import java.util.Objects;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;

@@ -1,4 +1,4 @@
-package io.tidemark.redis;
+package io.tidemark.redis.keyspace;
 
 import io.tidemark.core.namespace.NamespaceRule;
 import io.tidemark.core.value.NamespaceName;
@@ -24,13 +24,13 @@ import java.util.function.Supplier;
  * authorized. A member calls its own services, and an issuer the HTTP routes in front of a voter's.
  * Thread-safe; the methods block.
  */
-interface Keyspace {
+public interface Keyspace {
 
   /** A connection's credential at the time of a command, and the keyspace as it reaches it. */
   record Login(Credential credential, Keyspace keyspace, Requester requester) {
 
     /** Returns the login for the steps that follow a change, which must not be dropped. */
-    Login afterChange() {
+    public Login afterChange() {
       return new Login(
           credential, keyspace, new Requester(Requester.Work.REST_OF_CHANGE, requester.hasLeft()));
     }
