@@ -2,6 +2,7 @@ package io.tidemark.redis;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import ch.qos.logback.classic.Logger;
@@ -31,7 +32,6 @@ import io.tidemark.http.problem.ServerLimits;
 import io.tidemark.node.config.NodeLimits;
 import io.tidemark.node.service.request.LoadControl;
 import io.tidemark.node.service.request.Problem;
-import io.tidemark.node.service.request.Shares;
 import io.tidemark.period.Reset;
 import io.tidemark.redis.keyspace.KeyAccess;
 import io.tidemark.redis.keyspace.MemberKeyspace;
@@ -474,8 +474,9 @@ final class ConnectionHandlerTest {
 
   @Test
   void aPipelineTakesOnlySparePlacesAmongTheRequestsThatWaitForIds() {
-    Shares ids = node.load().ids().shares();
-    assertTrue(ids.tryAcquire("other", KeyAccess.WAITING_IDS_MAX - 2));
+    for (int i = 0; i < KeyAccess.WAITING_IDS_MAX - 2; i++) {
+      assertNotNull(node.load().ids().tryEnter("other"));
+    }
     assertEquals(2, access.togetherMax());
   }
 

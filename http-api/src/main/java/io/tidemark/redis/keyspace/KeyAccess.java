@@ -8,12 +8,12 @@ import io.tidemark.node.service.Admission;
 import io.tidemark.node.service.IssueRequest;
 import io.tidemark.node.service.IssuedIds;
 import io.tidemark.node.service.request.Caller;
+import io.tidemark.node.service.request.LoadControl;
 import io.tidemark.node.service.request.Problem;
 import io.tidemark.node.service.request.ProblemException;
 import io.tidemark.node.service.request.RequestContext;
 import io.tidemark.node.service.request.Result;
 import io.tidemark.node.service.request.RunningRequest;
-import io.tidemark.node.service.request.Shares;
 import io.tidemark.redis.keyspace.Keyspace.Client;
 import io.tidemark.redis.keyspace.Keyspace.Login;
 import java.util.Set;
@@ -47,8 +47,8 @@ public record KeyAccess(NodeServices node, WaitingRequests waiting, KeyHomes hom
    * rest stays unread.
    */
   public int togetherMax() {
-    Shares ids = node.load().ids().shares();
-    int spareIds = Math.min(ids.spare(), WAITING_IDS_MAX - ids.used());
+    LoadControl.Pool ids = node.load().ids();
+    int spareIds = Math.min(ids.spare(), WAITING_IDS_MAX - ids.waiting());
     return Math.clamp(
         Math.min(waiting.sparePlaces(WaitingRequests.Kind.BLOCKING), spareIds), 1, TOGETHER_MAX);
   }

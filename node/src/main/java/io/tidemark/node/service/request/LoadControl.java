@@ -59,10 +59,6 @@ public final class LoadControl {
       this.shares = shares;
     }
 
-    public Shares shares() {
-      return shares;
-    }
-
     /** Returns how many requests are waiting. */
     public int waiting() {
       return shares.used();
