@@ -25,7 +25,7 @@ final class HistoryMutants {
                 new Edit(
                     STORE + "History.java",
                     "overlay.add(generation, changes);",
-                    "overlay.add(generation, changes); database.write(changes, totals);"),
+                    "overlay.add(generation, changes); database.write(changes);"),
                 // Waits for a write, as the race is too short to be hit at this request rate.
                 new Edit(
                     STORE + "HybridStore.java",
