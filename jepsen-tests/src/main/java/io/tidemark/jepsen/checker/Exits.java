@@ -37,7 +37,7 @@ public final class Exits implements Checker {
   private static final int STORE_FAILED = 73;
 
   /** The node refused to start because its files were stale. */
-  private static final int CONFLICT = 6;
+  public static final int CONFLICT = 6;
 
   private final Verdict.Findings findings = new Verdict.Findings("exits");
   private final TreeMap<Integer, Integer> counts = new TreeMap<>();

@@ -515,6 +515,14 @@ public final class Node {
     Shell.run("cp", "-a", dataDir.toString(), copy.toString());
   }
 
+  /** Replaces the contents of the data directory with a copy, which is then deleted. */
+  public void replaceDataWith(Path copy) {
+    wipeData();
+    Shell.run("cp", "-a", copy + "/.", dataDir.toString());
+    assumeFsynced();
+    remove(copy);
+  }
+
   void close() {
     Process running = toEnd();
     if (running != null) {

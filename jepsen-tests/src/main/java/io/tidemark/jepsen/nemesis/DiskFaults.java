@@ -5,7 +5,6 @@ import io.tidemark.jepsen.db.Node;
 import io.tidemark.jepsen.nemesis.Fault.Damage;
 import io.tidemark.jepsen.nemesis.Fault.Injection;
 import io.tidemark.jepsen.nemesis.Fault.Need;
-import io.tidemark.jepsen.os.Shell;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -98,9 +97,7 @@ final class DiskFaults {
     Db.pause(AGE);
     victim.kill();
     wipe.run();
-    Shell.run("cp", "-a", copy + "/.", victim.dataDir().toString());
-    victim.assumeFsynced();
-    Node.remove(copy);
+    victim.replaceDataWith(copy);
   }
 
   private static Injection powerCut(Db db, SplittableRandom random) {

@@ -33,6 +33,8 @@ public record Fault(String name, Need need, Injector injector) {
     DISKS,
     /** No concurrent membership changes, because a node may have to rejoin. */
     REJOIN,
+    /** A majority that starts without the latest entries. Each such outage lasts about a minute. */
+    ROLLBACK,
     /**
      * As {@link #REJOIN}, and nodes that soon notice damage to their history: they cache none of
      * it, and scrub it right after a start.

@@ -13,6 +13,7 @@ public final class Faults {
               ClockFaults.all(),
               RelayFaults.all(),
               DiskFaults.all(),
+              OlderVoter.all(),
               SickFaults.all(),
               PairedFaults.all(),
               OverloadFaults.all(),

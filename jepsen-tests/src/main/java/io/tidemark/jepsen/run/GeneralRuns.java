@@ -112,6 +112,8 @@ final class GeneralRuns {
         exhaustion(),
         usual("power-cut", 20, List.of("power-cut", "power-cut-all")),
         usual("copies", 10, List.of("twin", "clone")),
+        usual("older-voters", 4, List.of("older-voter", "older-voter-new-machine"))
+            .of("monotonic", NODES),
         usual("ring", 10, List.of("majorities-ring")).of(Workloads.ALL, 5),
         misrouted(),
         misrouted().withoutTls(),

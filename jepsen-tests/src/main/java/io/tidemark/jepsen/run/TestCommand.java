@@ -52,7 +52,8 @@ public final class TestCommand implements Callable<Integer> {
       defaultValue = "mix",
       paramLabel = "NAME",
       description =
-          "Faults to pick from; 'mix' for all that apply, except those of sick nodes; or 'none'.")
+          "Faults to pick from; 'mix' for all that apply, except those of sick nodes and older"
+              + " voters; or 'none'.")
   private List<String> faults = List.of();
 
   @Option(names = "--in-order", description = "Inject the faults in order instead of randomly.")
@@ -203,9 +204,9 @@ public final class TestCommand implements Callable<Integer> {
       return List.of();
     }
     if (names.equals(List.of("mix"))) {
-      // The faults of sick nodes are so many and so long that they would crowd out the others.
+      // The faults of sick nodes and rollbacks are so long that they would crowd out the others.
       return Faults.all().stream()
-          .filter(fault -> !fault.need().sickens())
+          .filter(fault -> !fault.need().sickens() && fault.need() != Fault.Need.ROLLBACK)
           // A seed must choose the same faults on a machine without cgroup v1.
           .filter(fault -> fault.need() != Fault.Need.EXHAUSTION)
           .filter(fault -> obstacle(fault, workload, nodes, issuers, encryption).isEmpty())
