@@ -19,6 +19,8 @@ public final class Mutants {
   static List<Mutant> all() {
     return Stream.of(
             general(),
+            CounterMutants.all(),
+            OldDataMutants.all(),
             HistoryMutants.all(),
             RegisterMutants.all(),
             IssuerMutants.all(),
