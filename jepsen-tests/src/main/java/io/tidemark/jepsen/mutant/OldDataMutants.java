@@ -46,10 +46,15 @@ final class OldDataMutants {
             new Edit(
                 GUARD,
                 "seen == null ? Optional.empty() : sightings.judge(peer, seen)",
-                "Optional.empty()")));
+                "Optional.empty()"),
+            // The peers have also seen its progress through Raft.
+            new Edit(
+                CLUSTER + "formation/StaleDiskCheck.java",
+                "seen.heldIndex() > own.heldIndex()",
+                "false")));
   }
 
-  private static Mutant ofOlderVoter(String name, String fault, Edit edit) {
-    return new Mutant(name, "monotonic", List.of(fault), "unique", false, List.of(edit));
+  private static Mutant ofOlderVoter(String name, String fault, Edit... edits) {
+    return new Mutant(name, "monotonic", List.of(fault), "unique", false, List.of(edits));
   }
 }
