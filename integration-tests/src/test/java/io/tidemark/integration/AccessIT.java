@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.tidemark.access.ApiKeyText;
+import io.tidemark.tools.CommandRun;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -11,10 +12,10 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
@@ -29,7 +30,6 @@ import tools.jackson.databind.json.JsonMapper;
 final class AccessIT {
   @AutoClose private final RealCluster cluster = RealCluster.started();
   @AutoClose private final HttpClient client = HttpClient.newHttpClient();
-  private int commands;
 
   private HttpResponse<String> send(
       RealNode node, String method, String path, String key, String body)
@@ -54,19 +54,20 @@ final class AccessIT {
     return new JsonMapper().readTree(made.body());
   }
 
-  private String run(String key, String... arguments) {
+  private String run(String key, String... arguments) throws IOException {
     List<String> all = new ArrayList<>(List.of(arguments));
     all.add("--endpoints");
     all.add(
         cluster.nodes().stream()
             .map(node -> "http://127.0.0.1:" + node.httpPort())
             .collect(Collectors.joining(",")));
-    Path log = cluster.directory().resolve("command-%d.log".formatted(++commands));
-    try (RealProcess process = RealProcess.start(log, Map.of("TIDEMARK_API_KEY", key), all)) {
-      int exit = process.exitCode();
-      assertEquals(0, exit, () -> String.join(" ", arguments) + ": " + process.output());
-      return process.output();
+    if (!key.isEmpty()) {
+      Path file = Files.writeString(cluster.directory().resolve("api.key"), key);
+      all.addAll(List.of("--api-key-file", file.toString()));
     }
+    CommandRun run = CommandRun.run(all.toArray(String[]::new));
+    assertEquals(0, run.exit(), () -> String.join(" ", arguments) + ": " + run);
+    return run.out();
   }
 
   @Test
