@@ -4,7 +4,7 @@
 
   <groupId>io.tidemark</groupId>
   <artifactId>tidemark</artifactId>
-  <version>1.5.0-SNAPSHOT</version>
+  <version>1.5.0</version>
   <packaging>pom</packaging>
   <name>Tidemark</name>
   <description>A self-contained cluster that hands out unique IDs from quorum-confirmed ranges</description>

@@ -47,7 +47,7 @@ RUN sh /pack/pack
 # ---- The final image: the C and C++ libraries, and no shell ----
 
 FROM gcr.io/distroless/cc-debian13:nonroot
-ARG VERSION=1.5.0-SNAPSHOT
+ARG VERSION=1.5.0
 ARG REVISION=unknown
 LABEL org.opencontainers.image.title="Tidemark" \
       org.opencontainers.image.description="A self-contained cluster that hands out unique IDs" \
