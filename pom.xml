@@ -80,6 +80,7 @@
     <picocli.version>4.7.7</picocli.version>
     <netty.version>4.2.22.Final</netty.version>
     <jackson.version>3.3.1</jackson.version>
+    <snakeyaml.version>3.2</snakeyaml.version>
     <micrometer.version>1.18.1</micrometer.version>
     <ratis.version>3.3.1</ratis.version>
     <!-- Newer than Ratis' own POM names, for the fixes in its copy of Netty. -->
@@ -181,6 +182,12 @@
         <version>${junit.version}</version>
         <type>pom</type>
         <scope>import</scope>
+      </dependency>
+      <!-- Newer than Jackson's, which fails on an emoji at the end of its buffer. -->
+      <dependency>
+        <groupId>org.snakeyaml</groupId>
+        <artifactId>snakeyaml-engine</artifactId>
+        <version>${snakeyaml.version}</version>
       </dependency>
       <!-- lmdbjava's jnr-ffi depends on two different versions of ASM. -->
       <dependency>

@@ -170,6 +170,16 @@ final class DefinitionsFileTest {
     }
   }
 
+  /** The YAML library reads 1,024 chars at a time, and an emoji takes two. */
+  @Test
+  void anEmojiIsReadAtAnyPosition() throws Exception {
+    for (int length = 950; length < 1_030; length++) {
+      Map<String, Object> fields = Map.of("description", "x".repeat(length) + "😀");
+      String text = Export.yaml(List.of(new Definition("namespace", "shop", "orders", fields)));
+      assertEquals(fields, read(text.getBytes(UTF_8)).entries().getLast().fields().plain());
+    }
+  }
+
   private static String text(Random random) {
     return Stream.generate(() -> PIECES.get(random.nextInt(PIECES.size())))
         .limit(random.nextInt(4))
