@@ -324,7 +324,11 @@ public final class Node {
         new ProcessBuilder(command)
             .redirectErrorStream(true)
             .redirectOutput(ProcessBuilder.Redirect.appendTo(output.toFile()));
-    builder.environment().keySet().removeIf(variable -> variable.startsWith("TIDEMARK_"));
+    builder
+        .environment()
+        .keySet()
+        .removeIf(
+            variable -> variable.startsWith("TIDEMARK_") && !variable.equals("TIDEMARK_JAVA_OPTS"));
     builder.environment().put("XDG_STATE_HOME", stateHome().toString());
     if (!javaOptions.isEmpty()) {
       builder.environment().put("JDK_JAVA_OPTIONS", javaOptions);
