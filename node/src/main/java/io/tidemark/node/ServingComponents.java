@@ -86,7 +86,6 @@ import io.tidemark.node.service.request.JobThread;
 import io.tidemark.node.support.outbound.OutboundTrust;
 import io.tidemark.node.tenant.TenantPurger;
 import io.tidemark.node.tenant.TenantService;
-import io.tidemark.replica.apply.Trial;
 import java.security.SecureRandom;
 import java.time.InstantSource;
 import java.util.Optional;
@@ -202,8 +201,7 @@ final class ServingComponents {
             printing);
     LeaderTracker leaderTracker = issuance.leaderTracker();
     ClientCommands commands =
-        new ClientCommands(
-            proposer, leaderTracker, entry -> state.read(view -> Trial.apply(view, entry)));
+        new ClientCommands(proposer, leaderTracker, new ClusterState(state, log, leaderTracker));
     this.disk = new DiskWatch(peers, state, limits.get(Limit.DISK_RESERVE_BYTES));
     this.access =
         new AccessComponents(

@@ -60,6 +60,7 @@ import io.tidemark.core.transaction.TransactionCommand;
 import io.tidemark.core.transaction.TransactionCompensations;
 import io.tidemark.core.transaction.TransactionEnds;
 import io.tidemark.core.transaction.TransactionRules;
+import io.tidemark.core.value.FeatureLevel;
 import io.tidemark.core.value.PeriodLabel;
 import io.tidemark.core.value.Precondition;
 import io.tidemark.core.value.TimeWindow;
@@ -78,9 +79,7 @@ final class Dispatcher {
     int needed = Math.max(envelope.featureLevel(), envelope.command().featureLevel());
     if (needed > transition.featureLevel() || envelope.command() instanceof Command.Unrecognized) {
       return Rejected.of(
-          RejectionReason.UNKNOWN_FEATURE,
-          "the command needs feature level %d, the cluster is at %d; upgrade every member and finish the upgrade first"
-              .formatted(needed, transition.featureLevel()));
+          RejectionReason.UNKNOWN_FEATURE, FeatureLevel.tooLow(needed, transition.featureLevel()));
     }
     if (IssuerRules.isFromIssuer(transition, envelope)) {
       Rejected refusal = IssuerRules.refusal(transition, envelope);

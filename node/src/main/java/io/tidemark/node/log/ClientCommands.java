@@ -14,6 +14,7 @@ import io.tidemark.core.series.SeriesCommand;
 import io.tidemark.core.state.View;
 import io.tidemark.core.tenant.TenantCommand;
 import io.tidemark.core.transaction.TransactionCommand;
+import io.tidemark.core.value.FeatureLevel;
 import io.tidemark.core.value.IncarnationNumber;
 import io.tidemark.core.value.LogPosition;
 import io.tidemark.node.service.request.Problem;
@@ -25,6 +26,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Function;
+import java.util.function.IntConsumer;
 import java.util.function.Supplier;
 
 /**
@@ -56,19 +58,38 @@ public final class ClientCommands {
   private final Proposer proposer;
   private final LeaderTracker leaderTracker;
   private final Function<Entry, List<Reply>> trial;
+  private final IntConsumer requireLevel;
 
   /** Creates an instance for a node without a copy of the state, which can't try commands. */
   public ClientCommands(Proposer proposer, LeaderTracker leaderTracker) {
     this(proposer, leaderTracker, _ -> List.of());
   }
 
+  /** Creates an instance for a member, which proposes nothing above the cluster's feature level. */
+  public ClientCommands(Proposer proposer, LeaderTracker leaderTracker, ClusterState state) {
+    this(
+        proposer,
+        leaderTracker,
+        entry -> state.readLocal(view -> Trial.apply(view, entry)),
+        needed -> state.requireFeatureLevel(needed, level -> FeatureLevel.tooLow(needed, level)));
+  }
+
   /**
-   * Creates an instance that fails fast while no leader is known.
+   * Creates an instance that leaves the feature level to the trial and the log.
    *
    * @param trial applies an entry to this node's state, and discards its changes
    */
   public ClientCommands(
       Proposer proposer, LeaderTracker leaderTracker, Function<Entry, List<Reply>> trial) {
+    this(proposer, leaderTracker, trial, _ -> {});
+  }
+
+  private ClientCommands(
+      Proposer proposer,
+      LeaderTracker leaderTracker,
+      Function<Entry, List<Reply>> trial,
+      IntConsumer requireLevel) {
+    this.requireLevel = requireLevel;
     this.proposer = proposer;
     this.leaderTracker = leaderTracker;
     this.trial = trial;
@@ -175,6 +196,8 @@ public final class ClientCommands {
     }
     requireReady();
     if (!isFrequent(command)) {
+      // The log would reject it too, but an older member halts at a value that it can't decode.
+      requireLevel.accept(command.featureLevel());
       tryLocally(context, command);
     }
     context.running().beginChange();

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.tidemark.core.access.AccessCommand;
 import io.tidemark.core.archive.ArchiveCommand;
 import io.tidemark.core.archive.ArchiveMode;
 import io.tidemark.core.command.Command;
@@ -18,13 +19,17 @@ import io.tidemark.core.line.LineKey;
 import io.tidemark.core.line.LineOutcome;
 import io.tidemark.core.line.LineRecord;
 import io.tidemark.core.namespace.SequenceRule;
+import io.tidemark.core.value.FeatureLevel;
 import io.tidemark.core.value.NamespaceName;
 import io.tidemark.core.value.PeriodLabel;
+import io.tidemark.core.value.Precondition;
+import io.tidemark.core.value.TenantId;
 import io.tidemark.core.value.TimeWindow;
 import io.tidemark.node.config.Limit;
 import io.tidemark.node.config.NodeLimits;
 import io.tidemark.node.issue.TestingNode;
 import io.tidemark.node.service.request.Problem;
+import io.tidemark.node.service.request.ProblemException;
 import io.tidemark.node.service.request.RequestContext;
 import io.tidemark.replica.apply.Trial;
 import io.tidemark.snapshot.StateHash;
@@ -62,6 +67,22 @@ final class ClientCommandsTest {
           tables.table(LineRecord.TABLE).scanAll((key, _) -> keys.add(key));
           keys.forEach(tables.table(LineRecord.TABLE)::delete);
         });
+  }
+
+  @Test
+  void aCommandAboveTheFeatureLevelNeverReachesTheLog() {
+    node.setFeatureLevel(FeatureLevel.ACCESS_PRECONDITIONS - 1);
+    ClientCommands member = new ClientCommands(node.proposer, node.leaderTracker, node.state);
+    Command command =
+        new AccessCommand.DeleteTenant(new TenantId("acme"), new Precondition.Present());
+
+    ProblemException refused =
+        assertThrows(
+            ProblemException.class,
+            () -> member.untilDecided(RequestContext.ofNode(), command, Outcome.class));
+
+    assertEquals(Problem.Code.UNKNOWN_FEATURE, refused.problem().code());
+    assertEquals(List.of(), node.log.submitted(AccessCommand.DeleteTenant.class));
   }
 
   @Test

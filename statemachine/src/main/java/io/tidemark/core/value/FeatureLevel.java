@@ -322,4 +322,10 @@ public final class FeatureLevel {
   public static final int LATEST = 14;
 
   private FeatureLevel() {}
+
+  /** Returns the message for a command that needs a higher level than the cluster has. */
+  public static String tooLow(int needed, int level) {
+    return "the command needs feature level %d, the cluster is at %d; upgrade every member and finish the upgrade first"
+        .formatted(needed, level);
+  }
 }
