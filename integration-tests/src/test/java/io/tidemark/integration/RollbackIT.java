@@ -109,7 +109,9 @@ final class RollbackIT {
   private static void assertAgrees(JsonNode expected, JsonNode actual, String path) {
     if (actual instanceof ObjectNode object) {
       for (Map.Entry<String, JsonNode> field : object.properties()) {
-        if (!TRANSIENT.contains(field.getKey())) {
+        // A preset isn't stored, but recognized, and this version recognizes it with any epoch.
+        boolean isUnrecognized = field.getKey().equals("preset") && field.getValue().isNull();
+        if (!TRANSIENT.contains(field.getKey()) && !isUnrecognized) {
           assertAgrees(
               expected.path(field.getKey()), field.getValue(), path + " " + field.getKey());
         }
