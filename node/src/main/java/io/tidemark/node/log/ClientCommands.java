@@ -62,7 +62,7 @@ public final class ClientCommands {
 
   /** Creates an instance for a node without a copy of the state, which can't try commands. */
   public ClientCommands(Proposer proposer, LeaderTracker leaderTracker) {
-    this(proposer, leaderTracker, _ -> List.of());
+    this(proposer, leaderTracker, _ -> List.of(), _ -> {});
   }
 
   /** Creates an instance for a member, which proposes nothing above the cluster's feature level. */
@@ -74,25 +74,15 @@ public final class ClientCommands {
         needed -> state.requireFeatureLevel(needed, level -> FeatureLevel.tooLow(needed, level)));
   }
 
-  /**
-   * Creates an instance that leaves the feature level to the trial and the log.
-   *
-   * @param trial applies an entry to this node's state, and discards its changes
-   */
-  public ClientCommands(
-      Proposer proposer, LeaderTracker leaderTracker, Function<Entry, List<Reply>> trial) {
-    this(proposer, leaderTracker, trial, _ -> {});
-  }
-
   private ClientCommands(
       Proposer proposer,
       LeaderTracker leaderTracker,
       Function<Entry, List<Reply>> trial,
       IntConsumer requireLevel) {
-    this.requireLevel = requireLevel;
     this.proposer = proposer;
     this.leaderTracker = leaderTracker;
     this.trial = trial;
+    this.requireLevel = requireLevel;
   }
 
   /** The outcome of a successful command, and its position in the log, which a dry run lacks. */
@@ -175,10 +165,7 @@ public final class ClientCommands {
 
   /** Returns an instance whose dry runs see an {@linkplain #assume assumed} state. */
   public ClientCommands tryingOn(ClusterState assumed) {
-    return new ClientCommands(
-        proposer,
-        leaderTracker,
-        entry -> assumed.ungated().readLocal(view -> Trial.apply(view, entry)));
+    return new ClientCommands(proposer, leaderTracker, assumed.ungated());
   }
 
   private static Outcome accepted(List<Reply> replies) {

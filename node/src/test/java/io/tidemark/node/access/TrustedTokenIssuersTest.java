@@ -35,7 +35,6 @@ import io.tidemark.node.service.request.Problem;
 import io.tidemark.node.service.request.ProblemException;
 import io.tidemark.node.service.request.RequestContext;
 import io.tidemark.node.support.outbound.OutboundTrust;
-import io.tidemark.replica.apply.Trial;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -217,9 +216,7 @@ final class TrustedTokenIssuersTest {
 
   private ClientCommands trying() {
     return new ClientCommands(
-        cluster.node.proposer,
-        cluster.node.leaderTracker,
-        entry -> cluster.state.read(view -> Trial.apply(view, entry)));
+        cluster.node.proposer, cluster.node.leaderTracker, cluster.node.state);
   }
 
   private static HttpServer countingServer(AtomicInteger requests) throws IOException {

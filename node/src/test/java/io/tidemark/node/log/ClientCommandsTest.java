@@ -31,7 +31,6 @@ import io.tidemark.node.issue.TestingNode;
 import io.tidemark.node.service.request.Problem;
 import io.tidemark.node.service.request.ProblemException;
 import io.tidemark.node.service.request.RequestContext;
-import io.tidemark.replica.apply.Trial;
 import io.tidemark.snapshot.StateHash;
 import java.util.ArrayList;
 import java.util.List;
@@ -44,10 +43,7 @@ final class ClientCommandsTest {
 
   private final TestingNode node = new TestingNode();
   private final ClientCommands commands =
-      new ClientCommands(
-          node.proposer,
-          node.leaderTracker,
-          entry -> node.log.store().read(view -> Trial.apply(view, entry)));
+      new ClientCommands(node.proposer, node.leaderTracker, node.state);
 
   private long raise(String namespace, long to) {
     Command raise =
@@ -72,14 +68,13 @@ final class ClientCommandsTest {
   @Test
   void aCommandAboveTheFeatureLevelNeverReachesTheLog() {
     node.setFeatureLevel(FeatureLevel.ACCESS_PRECONDITIONS - 1);
-    ClientCommands member = new ClientCommands(node.proposer, node.leaderTracker, node.state);
     Command command =
         new AccessCommand.DeleteTenant(new TenantId("acme"), new Precondition.Present());
 
     ProblemException refused =
         assertThrows(
             ProblemException.class,
-            () -> member.untilDecided(RequestContext.ofNode(), command, Outcome.class));
+            () -> commands.untilDecided(RequestContext.ofNode(), command, Outcome.class));
 
     assertEquals(Problem.Code.UNKNOWN_FEATURE, refused.problem().code());
     assertEquals(List.of(), node.log.submitted(AccessCommand.DeleteTenant.class));

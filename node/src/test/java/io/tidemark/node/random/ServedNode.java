@@ -83,7 +83,6 @@ import io.tidemark.node.service.request.Problem;
 import io.tidemark.node.service.request.Result;
 import io.tidemark.node.support.schedule.TestingScheduler;
 import io.tidemark.node.tenant.TenantService;
-import io.tidemark.replica.apply.Trial;
 import java.security.NoSuchAlgorithmException;
 import java.security.SecureRandom;
 import java.util.Optional;
@@ -150,8 +149,7 @@ final class ServedNode {
     leader = new LeaderTracker(log, LIMITS, ticker);
     ClusterState state = new ClusterState(log, log, leader);
     QuorumRead read = new QuorumRead(log, leader);
-    ClientCommands commands =
-        new ClientCommands(proposer, leader, entry -> log.read(view -> Trial.apply(view, entry)));
+    ClientCommands commands = new ClientCommands(proposer, leader, state);
     TenantShares shares = new TenantShares(log, ticker, Runnable::run);
     DiskGuard disk = () -> null;
     AppliedState applied = new Applied(log);

@@ -5,7 +5,6 @@ import io.tidemark.node.cluster.peer.Peers;
 import io.tidemark.node.issue.TestingNode;
 import io.tidemark.node.log.ClientCommands;
 import io.tidemark.node.log.counter.OrderedCounters;
-import io.tidemark.replica.apply.Trial;
 
 /** Creates the services for marks and holds of a testing node. */
 public final class TestingMarks {
@@ -39,9 +38,6 @@ public final class TestingMarks {
   }
 
   private static ClientCommands commands(TestingNode node) {
-    return new ClientCommands(
-        node.proposer,
-        node.leaderTracker,
-        entry -> node.log.store().read(view -> Trial.apply(view, entry)));
+    return new ClientCommands(node.proposer, node.leaderTracker, node.state);
   }
 }
