@@ -6,6 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -72,6 +73,9 @@ record ReleasePart(String name, String script) {
           "archive-short",
           "mix-short");
 
+  /** The fault runs of the minimum that restart nodes often, and hold them to no promised time. */
+  private static final Set<String> ONLY_C1 = Set.of("crashes", "monotonic");
+
   private static final int FORMATIONS = 300;
   private static final int FORMATIONS_PER_PART = 50;
 
@@ -82,7 +86,8 @@ record ReleasePart(String name, String script) {
    */
   static List<ReleasePart> all(Path root, @Nullable Integer rate) throws IOException {
     List<ReleasePart> parts = new ArrayList<>(scripts());
-    Mutants.names().forEach(name -> parts.add(jepsen("mutant-" + name, "mutants " + name)));
+    Mutants.names()
+        .forEach(name -> parts.add(jepsen("mutant-" + name, "mutants " + name).withOnlyC1()));
     List<String> regressions =
         RegressionsCommand.tests(Files.readAllLines(root.resolve("jepsen-tests/regressions.txt")));
     for (String options : regressions) {
@@ -94,7 +99,8 @@ record ReleasePart(String name, String script) {
     }
     String load = rate == null ? "" : " --rate " + rate;
     for (ReleaseRun run : ReleaseRun.all()) {
-      parts.add(jepsen(run.name(), "release --trial --seed $SEED " + run.name() + load));
+      ReleasePart part = jepsen(run.name(), "release --trial --seed $SEED " + run.name() + load);
+      parts.add(ONLY_C1.contains(run.name()) ? part.withOnlyC1() : part);
     }
     parts.addAll(soaks());
     return parts;
@@ -171,6 +177,11 @@ record ReleasePart(String name, String script) {
 
   private static ReleasePart jepsen(String name, String arguments) {
     return new ReleasePart(name, "./tidemark-jepsen %s --store \"$STORE\"".formatted(arguments));
+  }
+
+  /** Without the optimizing compiler, nodes that share two cores restart and catch up sooner. */
+  private ReleasePart withOnlyC1() {
+    return new ReleasePart(name, "TIDEMARK_JAVA_OPTS=-XX:TieredStopAtLevel=1 " + script);
   }
 
   /** Returns whether this is the part's name, or a prefix of it followed by {@code *}. */
