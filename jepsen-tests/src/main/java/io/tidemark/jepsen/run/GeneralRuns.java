@@ -237,9 +237,9 @@ final class GeneralRuns {
             atLeast("monotonic", "compared", 10_000),
             atLeast("monotonic", "raises", 100),
             atLeast("monotonic", "busy_spells", faults.size()))
-        // The usual load, from so many clients that counters get busy even at a latency of 0.2 s.
-        .of("monotonic", NODES, 0, 8 * CLIENTS)
-        .withRate(RATE / 8)
+        // Bursts of 200 requests a second on a node, which stay busy at a latency of 0.2 s.
+        .of("monotonic", NODES, 0, 25)
+        .withRate(0.4)
         .withCalm(DEMAND_KNOWN);
   }
 

@@ -45,9 +45,9 @@ final class Monotonic implements Workload {
   private final long beginNanos = System.nanoTime();
   private final Map<String, Long> lastSeen = new ConcurrentHashMap<>();
 
-  /** With the default clients and rate, the bursts are 200 requests a second on a node. */
+  /** The bursts are long, because the trickle's requests cost far more than theirs. */
   Monotonic() {
-    this(64, 5);
+    this(64, 20);
   }
 
   private Monotonic(int lines, int burst) {
