@@ -98,7 +98,7 @@ public final class ReleaseCommand implements Callable<Integer> {
       names = "--rate",
       paramLabel = "N",
       description =
-          "Requests per second of each client in the fault runs, for a machine that their own rates"
+          "Limit the requests per second of each client in the fault runs, for a machine that they"
               + " overload. Recorded with the result.")
   private @Nullable Integer rate;
 
@@ -222,7 +222,7 @@ public final class ReleaseCommand implements Callable<Integer> {
             run.peerTls(),
             run.encryption(),
             run.clients(),
-            rate == null ? run.rate() : rate,
+            rate == null ? run.rate() : Math.min(rate, run.rate()),
             chosenSeed,
             distribution.directory(),
             null);

@@ -82,7 +82,7 @@ record ReleasePart(String name, String script) {
   /**
    * Returns the whole suite, in order.
    *
-   * @param rate replaces the request rates of the fault runs, unless null
+   * @param rate limits the request rates of the fault runs, unless null
    */
   static List<ReleasePart> all(Path root, @Nullable Integer rate) throws IOException {
     List<ReleasePart> parts = new ArrayList<>(scripts());
